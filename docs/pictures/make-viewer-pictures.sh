@@ -41,6 +41,8 @@ printf 'click experiment/chart/1/2\nwait\nhover compare/difference\n' >"$script"
 size=1366x800
 shot runs locks-compared --theme light --gui-script "$script"
 printf 'click new\nwait\ndo client.add\nwait\nclick experiment\n' >"$script"
+# As in the window. A script starts with the variant's released name.
+printf 'wait\ndo experiment.variant set-token + %s\n' fencing 'fenced reads and writes' >>"$script"
 for control in variant/redlock random/pauses add-ttl vary/algorithm/ttl/2s runs/1000; do printf 'wait\nclick experiment/form/%s\n' "$control"; done >>"$script"
 shot experiment fencing --theme light --gui-script "$script"
 printf 'click choose/example\nclick choose/ask\nwait\nhover choose/plot 1 1\n' >"$script"

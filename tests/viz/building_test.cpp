@@ -95,7 +95,7 @@ TEST_CASE("by mouse: a GC pause, and fencing") {
   user.drop("editor/pause", "alice", 1500ms);
   user.end_at("fault/0", 12500ms);
   CHECK(user.sees(Check::stale_write));
-  user.tap({"editor/fencing"});
+  user.tap({"editor/fencing/writes"});
   CHECK(user.sees(Check::mutual_exclusion));
   CHECK_FALSE(user.sees(Check::stale_write));
   user.look("fencing");
@@ -167,7 +167,7 @@ TEST_CASE("by mouse: GET, then DEL") {
   CHECK_FALSE(user.sees(Check::foreign_release));
   user.delay("DEL", 11500ms);
   CHECK(user.sees(Check::foreign_release));
-  user.tap({"editor/fencing"});
+  user.tap({"editor/fencing/writes"});
   CHECK(user.sees(Check::foreign_release));
   user.look("get-del");
 }
@@ -197,7 +197,7 @@ TEST_CASE("the headline names a fault that an edit keeps from firing") {
   user.act("lock.set", "setnx-expire");
   CHECK(user.shows("headline/unfired"));
   CHECK_FALSE(user.model().recording->verdict.is_clean());
-  user.act("lab.set", "/algorithm/ttl=2s");
+  user.act("lab.set", "/algorithm/ttl=1500ms");
   REQUIRE(user.sees(Check::mutual_exclusion));
   CHECK(user.shows("headline/unfired"));
   user.look("unfired");
@@ -209,7 +209,7 @@ TEST_CASE("a saved file keeps its name, also as a draft, and discarded edits are
   user.act("lab.save", file);
   CHECK(title_of(user.model()) == "my-race");
   user.open(file);
-  user.tap({"editor/fencing", "save-as"});
+  user.tap({"editor/fencing/writes", "save-as"});
   CHECK(user.model().palette_text == file);
   user.save_png(artefact("built-save.png"));
   user.tap({"palette/cancel"});
@@ -228,7 +228,7 @@ TEST_CASE("a screen has one Undo, one Save and one switch for fencing, and no op
   user.act("more.toggle");
   for (const EditorSection& section : editor_sections) {
     user.act("editor.section", std::string(section.name));
-    for (const char* word : {"Undo", "Save", "encing"}) {
+    for (const char* word : {"Undo", "Save", "reads and writes"}) {
       CAPTURE(section.name, word);
       const auto& all = user.app().marks().buttons();
       CHECK(std::count_if(all.begin(), all.end(),

@@ -85,7 +85,7 @@ TEST_CASE("from nothing to Kleppmann's pause and its fix by fencing, in at most 
   student.hover("headline", 0.5F, -1);
   student.save_png(artefact("editor-pause.png"));
 
-  student.tap("editor/fencing");
+  student.tap("editor/fencing/writes");
   CHECK(student.sees(Check::mutual_exclusion));
   CHECK_FALSE(student.sees(Check::stale_write));
   CHECK_FALSE(student.sees(Check::lost_update));
@@ -156,8 +156,8 @@ TEST_CASE("clients, nodes and steps are added and removed, and two groups are pa
   student.did(student.drag("fault/0", 0.5F, 0.5F, 100, 0));
   CHECK(student.model().fault_bars.at(0).begin > 1s);
   student.key("Home");
-  student.drop("editor/crash", "n2", 50s);
-  student.drop("editor/clock", "bob", 30s);
+  student.drop("editor/crash", "n2", 25s);
+  student.drop("editor/clock", "bob", 15s);
   CHECK(student.scenario().faults.size() == 3);
   student.save_png(artefact("editor-partition.png"));
   student.tap("editor/remove-client");

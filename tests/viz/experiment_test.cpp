@@ -112,7 +112,7 @@ TEST_CASE("experiments that random clicks make show the numbers of lockstep swee
     user.choose("runs/50");
     user.choose("random/pauses");
     user.choose("random/" + any_of({"crashes", "server", "starts", "delays"}));
-    user.choose("variant/" + any_of({"setnx", "redlock + fencing", "set-token + renewal"}));
+    user.choose("variant/" + any_of({"setnx", "redlock + fenced writes", "set-token + renewal"}));
     if (i % 3 > 0) user.choose("add-ttl");
     if (i % 3 > 1) {
       user.choose("add-setting");
@@ -205,7 +205,7 @@ TEST_CASE("a saved experiment expects what it showed, in runs that are long enou
   user.choose("random/lengths");
   const Json variants = user.save("guarded.json")["experiment"]["variants"];
   CHECK(variants.at("redlock").at("expect") == Json::parse(R"({"sometimes": ["mutual_exclusion", "data"]})"));
-  CHECK(variants.at("redlock + fencing").at("expect").at("never") == Json::array({"data"}));
+  CHECK(variants.at("redlock + fenced reads and writes").at("expect").at("never") == Json::array({"data"}));
   CHECK(printed_json({"sweep", artefact("guarded.json")}).at(0).at("caveats").empty());
 }
 
@@ -260,8 +260,8 @@ TEST_CASE("a variant stays true to its name when the scenario's lock is edited")
   const PlannedExperiment planned = plan_experiment(user.save("renamed.json"), "renamed.json");
   REQUIRE(planned.points.size() == 3);
   for (const SweepPoint& point : planned.points)
-    CHECK(point.variant ==
-          point.scenario.algorithm.name + (point.scenario.stores.at(0).checks_fencing_token ? " + fencing" : ""));
+    CHECK(point.variant == point.scenario.algorithm.name +
+                               (point.scenario.stores.at(0).checks_fencing_token ? " + fenced reads and writes" : ""));
 }
 
 TEST_CASE("the form's variants of any scenario are valid, and keep its TTL and faults") {

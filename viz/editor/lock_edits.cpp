@@ -8,7 +8,9 @@
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/fault_names.hpp"
 #include "sim/scenario/format/user_lock.hpp"
+#include "sim/scenario/format/write_parts.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/teach/grade/lock_change.hpp"
 #include "viz/editor/process_edits.hpp"
@@ -31,14 +33,6 @@ std::string service_in(const Json& scenario) {
   return scenario.at("nodes").value("service", std::string(lock_services().front()->name));
 }
 
-std::vector<Json::json_pointer> stores_in(const Json& scenario) {
-  std::vector<Json::json_pointer> stores;
-  if (scenario.contains("storage")) stores.emplace_back("/storage");
-  if (scenario.contains("stores"))
-    for (std::size_t i = 0; i < scenario["stores"].size(); ++i) stores.emplace_back(pointer_to("/stores", i));
-  return stores;
-}
-
 bool checks_tokens(const Json& scenario) {
   const std::vector<Json::json_pointer> stores = stores_in(scenario);
   return std::any_of(stores.begin(), stores.end(),
@@ -58,13 +52,60 @@ bool fits_nodes(const Json& scenario, const Algorithm& row) {
   return service_in(scenario) == row.service && (!row.majority || node_names(scenario).size() >= 3);
 }
 
+/// The editor's form spells out every default, so the user's values are those that differ from the lock's own. The TTL
+/// always counts, since the lengths of the work and the faults were chosen for it.
+void add_users_values(const Json& scenario, Json& values) {
+  const Algorithm* const row = scenario.value("algorithm", Json()).is_object() ? row_of_lock(scenario) : nullptr;
+  if (row == nullptr) return;
+  const Json& options = scenario["algorithm"];
+  LockOptions defaults = row->defaults;
+  defaults.name = row->name;
+  if (row->timeout_of_ttl > 0)
+    defaults.node_timeout =
+        std::chrono::duration_cast<Duration>(duration_at(options, "ttl").value_or(defaults.ttl) * row->timeout_of_ttl);
+  const Json usual = writing::algorithm_of(defaults);
+  for (const std::string_view option : row->options) {
+    const std::string key(option);
+    if (key == "place" || key == "fencing" || key == "command" || key.starts_with("lua")) continue;
+    const bool is_ttl = key == "ttl" && duration_at(options, "ttl");
+    if (options.contains(key) && (is_ttl || options[key] != usual.value(key, Json())))
+      values[key] = options[key];
+    else
+      values.erase(key);
+  }
+}
+
+/// Sets each one that the new lock accepts, and names the others.
+void keep_users_values(const Json& values, const Algorithm& row, Json& scenario, std::string& note) {
+  Json left = Json::object();
+  for (const auto& value : values.items())
+    if (row.uses(value.key())) left[value.key()] = value.value();
+  // One may need another, as "renewal" needs "extension".
+  for (Json before; std::exchange(before, left) != left;)
+    for (const auto& value : before.items()) {
+      Json next = scenario;
+      next["algorithm"][value.key()] = value.value();
+      // The reader only warns of a TTL that the service will reject.
+      const Duration ttl = duration_at(next["algorithm"], "ttl").value_or(row.ttl_min);
+      if (ttl < row.ttl_min || ttl > row.ttl_max || !checked_edit(next, "").scenario) continue;
+      scenario = std::move(next);
+      left.erase(value.key());
+    }
+  for (const auto& value : left.items())
+    note += "; it does not accept " + value.key() + ' ' + plain_words(value.value());
+}
+
 /// `options` is the new /algorithm, without what follows from the rest of the scenario.
-Edit switched_to(Json scenario, const Algorithm& row, Json options, std::string note) {
+Edit switched_to(Json scenario, const Algorithm& row, Json options, std::string note, Json values = Json::object()) {
+  add_users_values(scenario, values);
   const Algorithm* before = row_of_lock(scenario);
   if (!fits_nodes(scenario, row) || (before != nullptr && before->majority != row.majority)) {
     const int count = row.majority ? 5 : 1;
     if (scenario.contains("faults")) renumber_nodes(scenario["faults"], node_names(scenario));
+    const Json old_nodes = service_in(scenario) == row.service ? scenario["nodes"] : Json();
     scenario["nodes"] = {{"service", row.service}, {"count", count}};
+    for (const char* key : {"persistence", "service_time"})
+      if (old_nodes.contains(key)) scenario["nodes"][key] = old_nodes[key];
     for (const char* key : {"sentinels", "cluster"}) scenario.erase(key);
     note += " on " + std::to_string(count) + " " + std::string(row.service) + (count == 1 ? " node" : " nodes");
   } else if (scenario["algorithm"].contains("place")) {
@@ -76,30 +117,39 @@ Edit switched_to(Json scenario, const Algorithm& row, Json options, std::string 
   if (before != nullptr && before->is_election != row.is_election) scenario.erase("bounds");
   for (const char* group : {"clients", "populations"})
     if (scenario.contains(group))
-      for (Json& client : scenario[group]) client.erase("algorithm");
-  // Long enough to see a lease expire, unless that takes hours.
+      for (Json& client : scenario[group])
+        if (const Json own = client.value("algorithm", Json()); own.contains("name") || own.contains("lua"))
+          client.erase("algorithm");
+  Edit edit = pruned_edit(std::move(scenario), std::move(note));
+  if (!edit.scenario) return edit;
+  Json& next = *edit.scenario;
+  keep_users_values(values, row, next, edit.note);
+  // Long enough to see a lease of the lock's own TTL expire, unless that takes hours.
   const Duration ttl = row.defaults.ttl;
-  if (row.uses("ttl") && ttl <= std::chrono::minutes(2) && run_length(scenario) < 2 * ttl) {
-    scenario["duration"] = format_duration(2 * ttl);
-    note += ", for " + format_duration(2 * ttl);
-  }
-  return pruned_edit(std::move(scenario), std::move(note));
+  if (!row.uses("ttl") || next["algorithm"].contains("ttl") || ttl > std::chrono::minutes(2) ||
+      run_length(next) >= 2 * ttl)
+    return edit;
+  next["duration"] = format_duration(2 * ttl);
+  return checked_edit(std::move(next), edit.note + "; the run lasts " + format_duration(2 * ttl));
 }
 
 }  // namespace
 
-Edit with_lock(Json scenario, const std::string& name) {
+Edit with_lock(Json scenario, const std::string& name, const std::vector<const Json*>& earlier) {
   const Algorithm* row = find_algorithm(name);
   if (row == nullptr) return refused_edit("there is no lock \"" + name + "\"");
-  return switched_to(std::move(scenario), *row, {{"name", name}}, name);
+  Json values = Json::object();
+  for (const Json* const version : earlier) add_users_values(*version, values);
+  return switched_to(std::move(scenario), *row, {{"name", name}}, name, std::move(values));
 }
 
-Edit with_lock_in_exercise(const grading::Exercise& exercise, Json scenario, const std::string& name, bool may_leave) {
+Edit with_lock_in_exercise(const grading::Exercise& exercise, Json scenario, const std::string& name, bool may_leave,
+                           const std::vector<const Json*>& earlier) {
   if (find_algorithm(name) == nullptr || !may_be_changed(exercise, "/algorithm/name"))
-    return with_lock(std::move(scenario), name);
+    return with_lock(std::move(scenario), name, earlier);
   if (std::optional<Json> chosen = grading::with_lock_chosen(exercise, scenario, name))
     return {.scenario = std::move(chosen), .note = name};
-  if (may_leave || may_be_changed(exercise, "/nodes")) return with_lock(std::move(scenario), name);
+  if (may_leave || may_be_changed(exercise, "/nodes")) return with_lock(std::move(scenario), name, earlier);
   return refused_edit(name + " does not fit this exercise's servers or clients; the editor (E) can change those too");
 }
 
@@ -173,6 +223,18 @@ bool can_switch_renewal(const Scenario& scenario) {
   return row.uses("extension") && !row.defaults.extension && scenario.algorithm.ttl != LockOptions::no_ttl;
 }
 
+std::vector<Json::json_pointer> stores_in(const Json& scenario) {
+  std::vector<Json::json_pointer> stores;
+  if (scenario.contains("storage")) stores.emplace_back("/storage");
+  if (scenario.contains("stores"))
+    for (std::size_t i = 0; i < scenario["stores"].size(); ++i) stores.emplace_back(pointer_to("/stores", i));
+  return stores;
+}
+
+void set_token_checks(Json& scenario, bool is_on) {
+  for (const Json::json_pointer& store : stores_in(scenario)) scenario.at(store)["checks_fencing_token"] = is_on;
+}
+
 bool has_fencing(const Json& scenario) {
   if (!checks_tokens(scenario)) return false;
   const Algorithm* row = row_of_lock(scenario);
@@ -187,7 +249,7 @@ Edit with_fencing(Json scenario, bool is_on) {
     return refused_edit(std::string(row->name) + " has no fencing tokens");
   if (stores_in(scenario).empty()) return refused_edit("no store could check the tokens: add a write step first");
   if (row->uses("fencing")) scenario["algorithm"]["fencing"] = is_on;
-  for (const Json::json_pointer& store : stores_in(scenario)) scenario.at(store)["checks_fencing_token"] = is_on;
+  set_token_checks(scenario, is_on);
   return is_on ? checked_edit(std::move(scenario), "fencing on") : pruned_edit(std::move(scenario), "fencing off");
 }
 

@@ -10,11 +10,13 @@
 
 namespace lockstep::viz {
 
-/// A built-in lock with its own defaults, on its service. Fencing stays on if the lock supports it.
-Edit with_lock(Json scenario, const std::string& name);
+/// A built-in lock on its service. The TTL, fencing and each option that the user has set stay, if the lock has them.
+/// `earlier`: versions, oldest first, with the values that the present lock has no use for.
+Edit with_lock(Json scenario, const std::string& name, const std::vector<const Json*>& earlier = {});
 /// The same, unless the exercise lets the lock be changed: then its run length, servers and stated options stay, and
 /// faults follow the lock's commands. A lock that needs other servers is refused, unless `may_leave` the exercise.
-Edit with_lock_in_exercise(const grading::Exercise& exercise, Json scenario, const std::string& name, bool may_leave);
+Edit with_lock_in_exercise(const grading::Exercise& exercise, Json scenario, const std::string& name, bool may_leave,
+                           const std::vector<const Json*>& earlier = {});
 
 struct LuaLock {
   std::string name, text;
@@ -34,8 +36,11 @@ bool uses_several_nodes(const Scenario& scenario);
 bool can_switch_fencing(const Scenario& scenario);
 bool can_switch_renewal(const Scenario& scenario);
 
+std::vector<Json::json_pointer> stores_in(const Json& scenario);
+void set_token_checks(Json& scenario, bool is_on);
 /// The lock hands out fencing tokens and a store checks them.
 bool has_fencing(const Json& scenario);
+/// It adds no step. fencing_edits.hpp has the whole choice.
 Edit with_fencing(Json scenario, bool is_on);
 
 bool has_renewal(const Json& scenario);

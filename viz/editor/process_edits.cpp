@@ -73,6 +73,21 @@ Edit no_such_step(const std::string& pointer) {
   return refused_edit("expected a step such as /clients/alice/does/1, found \"" + pointer + "\"");
 }
 
+bool is_one_loop(const Json& steps) { return steps.size() == 1 && steps.front().contains("loop"); }
+
+/// The keys of an experiment are pointers.
+void move_pointers(Json& value, const std::string& from, const std::string& to) {
+  if (!value.is_structured()) return;
+  for (Json& member : value) move_pointers(member, from, to);
+  if (!value.is_object()) return;
+  Json moved = Json::object();
+  for (const auto& member : value.items()) {
+    const std::string& key = member.key();
+    moved[(key + '/').starts_with(from + '/') ? to + key.substr(from.size()) : key] = member.value();
+  }
+  value = std::move(moved);
+}
+
 }  // namespace
 
 Json new_scenario() {
@@ -159,6 +174,31 @@ Edit without_client(Json scenario, const std::string& name) {
       return pruned_edit(std::move(scenario), "remove client " + name);
     }
   return refused_edit("there is no client \"" + name + "\"");
+}
+
+std::string repetition_of(const Json& steps) {
+  if (!is_one_loop(steps)) return "1";
+  return steps.front().contains("times") ? steps.front()["times"].dump() : "forever";
+}
+
+Edit with_repetition(Json scenario, const std::string& client, const std::string& times) {
+  const std::vector<ClientEntry> all = clients_in(scenario);
+  const auto entry = std::find_if(all.begin(), all.end(), [&](const ClientEntry& one) { return one.name == client; });
+  if (entry == all.end()) return refused_edit("there is no client " + quote(client));
+  const Json count = Json::parse(times, nullptr, false);
+  if (times != "forever" && (!count.is_number_unsigned() || count == 0))
+    return refused_edit("expected a number of times, or forever, found " + quote(times));
+  const std::string outside = entry->pointer + "/does", inside = outside + "/0/loop";
+  Json& steps = scenario.at(Json::json_pointer(outside));
+  const bool was_loop = is_one_loop(steps), is_loop = times != "1";
+  Json body = was_loop ? steps.front()["loop"] : steps;
+  // Otherwise it would acquire again in the instant of its release, and no other client would get a turn.
+  if (is_loop && !was_loop && !first_text(body, "sleep")) body.push_back({{"sleep", "2s"}});
+  steps = is_loop ? Json::array({Json::object({{"loop", body}})}) : body;
+  if (is_loop && times != "forever") steps.front()["times"] = count;
+  if (scenario.contains("experiment"))
+    move_pointers(scenario["experiment"], was_loop ? inside : outside, is_loop ? inside : outside);
+  return checked_edit(std::move(scenario), "rounds of " + client + ": " + times);
 }
 
 Edit with_step(Json scenario, const std::string& pointer, const std::string& kind) {

@@ -35,6 +35,11 @@ std::vector<ClientEntry> clients_in(const Json& scenario);
 Edit with_client(Json scenario);
 Edit without_client(Json scenario, const std::string& name);
 
+/// How often a client does its steps: a number, or "forever".
+std::string repetition_of(const Json& steps);
+/// Puts all its steps into one loop, or with "1" takes them out.
+Edit with_repetition(Json scenario, const std::string& client, const std::string& times);
+
 inline constexpr std::array<std::string_view, 8> new_step_kinds = {"acquire", "read",   "work",        "write",
                                                                    "sleep",   "extend", "raise_fence", "release"};
 /// A step is named by its pointer, such as "/clients/alice/does/2". The new step takes that place.

@@ -76,6 +76,12 @@ void renew_caveats(Scenario& scenario, const Run& run, const analysis::Verdict& 
   });
 }
 
+std::vector<std::string> keys_in_order(const Json& object) {
+  std::vector<std::string> keys;
+  for (const auto& member : object.items()) keys.push_back(member.key());
+  return keys;
+}
+
 }  // namespace
 
 RenewedScenario with_renewed_expectations(Json json, const Scenario& scenario, const Run* run) {
@@ -112,6 +118,18 @@ Json view_patch(const Json* original, const Json& edited) {
     scenario["experiment"] = original->at("experiment");
     Json steps = view_patch(original, scenario);
     steps.push_back(replacement("/experiment", edited["experiment"]));
+    return steps;
+  }
+  // So does the order of the clients, and a patch would put one that was renamed last.
+  for (const char* path : {"/clients", "/populations"}) {
+    const Json::json_pointer at(path);
+    if (!original->contains(at) || !edited.contains(at) ||
+        keys_in_order(original->at(at).patch(Json::diff(original->at(at), edited[at]))) == keys_in_order(edited[at]))
+      continue;
+    Json scenario = edited;
+    scenario[at] = original->at(at);
+    Json steps = view_patch(original, scenario);
+    steps.push_back(replacement(path, edited[at]));
     return steps;
   }
   if (!edited.contains("algorithm") || !edited["algorithm"].contains("lua")) return Json::diff(*original, edited);

@@ -7,6 +7,7 @@
 
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/link/untrusted.hpp"
+#include "viz/editor/experiment/file_form.hpp"
 #include "viz/editor/experiment/variants.hpp"
 #include "viz/editor/lock_edits.hpp"
 
@@ -193,7 +194,13 @@ void RunComparison::with_algorithm(Model& model, const std::string& name) {
   if (!other.scenario && !lab_->problems().empty()) other.note = "this version is invalid: undo it first";
   if (!other.scenario && lab_->problems().empty()) other = with_lock(open, name);
   model.notice = other.note;
-  if (other.scenario) order_beside("Two locks with the same seed", "This run", {name, std::move(*other.scenario)});
+  if (!other.scenario) return;
+  const auto fencing_of = [this](const Json& scenario) {
+    const Json written = editors_form(scenario, lab_->file());
+    return std::string(written.is_null() ? "" : ending_for(fencing_in(written)));
+  };
+  const std::string label = name.find(" + ") == std::string::npos ? name + fencing_of(*other.scenario) : name;
+  order_beside("Two locks with the same seed", "This run", {label, std::move(*other.scenario)});
 }
 
 void RunComparison::with_seed(Model& model, const std::string& argument) {

@@ -12,9 +12,10 @@
 namespace lockstep::viz {
 namespace {
 
-Json first_experiment(const Json& scenario, const std::string& file) {
+/// A script goes on to use the names of the variants, so they stay as released.
+Json first_experiment(const Json& scenario, const std::string& file, bool is_scripted) {
   Json first = {{"runs", 200},
-                {"variants", VariantMaker(scenario, file).first_variants()},
+                {"variants", VariantMaker(scenario, file).first_variants(is_scripted)},
                 {"checks", Json::array({"two_holders"})}};
   if (first["variants"].empty()) first.erase("variants");
   if (scenario.contains("storage") || scenario.contains("stores")) first["checks"].push_back("data");
@@ -55,7 +56,8 @@ void ExperimentDesk::refresh() {
   if (!lab_->has_scenario() || edited_ == lab_->branches().json()) return;
   Json version = edited_ = lab_->branches().json();
   if (!proposal_.is_null()) version["experiment"] = proposal_;
-  if (!has_experiment(version)) version["experiment"] = first_experiment(lab_->file_form(version), lab_->file());
+  if (!has_experiment(version))
+    version["experiment"] = first_experiment(lab_->file_form(version), lab_->file(), is_scripted_);
   Json next = lab_->file_form(version);
   if (next == file_ && (runner_.is_busy() || runner_.is_complete())) return;
   file_ = std::move(next);
@@ -79,6 +81,7 @@ bool ExperimentDesk::open(Model& model) {
 }
 
 void ExperimentDesk::propose(Model& model, Json experiment) {
+  is_scripted_ = model.is_scripted;
   proposal_ = std::move(experiment);
   edited_ = nullptr;
   model.go_to(Screen::experiment);

@@ -53,6 +53,7 @@ class ExperimentDesk {
   LabDeskPtr lab_;
   RunComparison comparison_;
   Json proposal_;
+  bool is_scripted_ = false;
   Json edited_, file_;  // the lab's version, and what was made of it
   std::uint64_t openings_ = 0, version_ = 0;
   struct Opened {

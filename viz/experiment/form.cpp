@@ -99,9 +99,11 @@ void ExperimentForm::prepare(const ExperimentDesk& desk) {
   const VariantMaker maker(desk.file(), path);
   locks_ = maker.locks();
   problems_.clear();
-  for (const std::string& lock : locks_)
-    for (const std::string_view ending : variant_endings)
-      problems_[lock + std::string(ending)] = maker.make(lock + std::string(ending)).problem;
+  for (const std::string& lock : locks_) {
+    problems_[lock + renewal_ending] = maker.make(lock + renewal_ending).problem;
+    for (const FencingChoice& choice : fencing_choices)
+      problems_[lock + choice.ending] = maker.make(lock + choice.ending).problem;
+  }
   varied_.clear();
   const std::vector<VariableSetting> settings = variable_settings(desk.file(), path);
   const Json parameters = experiment_part(desk.file(), "parameters");
@@ -119,23 +121,6 @@ void ExperimentForm::prepare(const ExperimentDesk& desk) {
   }
 }
 
-std::optional<std::string> ExperimentForm::text_field(const std::string& name, const std::string& text, Ui& ui) {
-  std::string buffer = text + std::string(512, '\0');
-  ui.fonts.ask_for(text + typed_);
-  ImGui::SetNextItemWidth(-1);
-  ImGui::PushStyleColor(ImGuiCol_FrameBg, vec(ui.look.ground));
-  ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
-  ImGui::InputText(("##" + name).c_str(), buffer.data(), buffer.size());
-  ImGui::PopStyleVar();
-  ImGui::PopStyleColor();
-  ui.mark(name);
-  if (ImGui::IsItemDeactivatedAfterEdit() && typed_ != text && !typed_.empty() &&
-      !compat::is_pressed(Key::escape, false))
-    return typed_;
-  if (ImGui::IsItemActive() && !ImGui::IsItemActivated()) typed_ = buffer.substr(0, buffer.find('\0'));
-  return std::nullopt;
-}
-
 void ExperimentForm::draw_locks(const Json& file, Ui& ui) const {
   const Json variants = experiment_part(file, "variants");
   ui.heading("Locks");
@@ -143,22 +128,23 @@ void ExperimentForm::draw_locks(const Json& file, Ui& ui) const {
     if (!problems_.contains(variant.key()) &&
         removable_line(ui, in_form("variant", variant.key()), variant.key(), compact_text(variant.value())))
       ui.ask("experiment.variant", variant.key());
-  const float names = ImGui::GetContentRegionAvail().x - ui.em(11.6F);
+  const auto offer = [&](const std::string& name, const char* label, const std::string& help) {
+    const std::string& problem = problems_.at(name);
+    const bool is_on = variants.contains(name);
+    beside(ui, label);
+    ImGui::PushStyleVar(ImGuiStyleVar_Alpha, is_on || problem.empty() ? 1 : 0.35F);
+    if (ToggleRow(ui).add(in_form("variant", name), label, is_on)) ui.ask("experiment.variant", name);
+    ImGui::PopStyleVar();
+    explain_item(ui, problem.empty() ? help : problem);
+  };
   for (const std::string& lock : locks_) {
     ImGui::AlignTextToFramePadding();
-    ui.words(cut_to(ui.metrics, Face::text, lock, names));
+    ui.words(cut_to(ui.metrics, Face::strong, lock, ImGui::GetContentRegionAvail().x), Face::strong, ui.look.ink);
     if (const Algorithm* known = find_algorithm(lock)) explain_item(ui, fmt::format("{}: {}", lock, known->summary));
-    ImGui::SameLine(names);
-    ToggleRow toggles(ui);
-    for (const std::string_view ending : variant_endings) {
-      const std::string name = lock + std::string(ending), &problem = problems_.at(name);
-      const bool is_on = variants.contains(name);
-      ImGui::PushStyleVar(ImGuiStyleVar_Alpha, is_on || problem.empty() ? 1 : 0.35F);
-      if (toggles.add(in_form("variant", name), std::string(ending.empty() ? "plain" : ending.substr(3)), is_on))
-        ui.ask("experiment.variant", name);
-      ImGui::PopStyleVar();
-      explain_item(ui, problem);
-    }
+    offer(lock + renewal_ending, "with renewal", "The holder renews its lease, and there is no fencing");
+    ImGui::AlignTextToFramePadding();
+    ui.quiet("Fencing");
+    for (const FencingChoice& choice : fencing_choices) offer(lock + choice.ending, choice.label, choice.help);
   }
   if (button(ui, "experiment/form/add-lock", "Another lock\u2026")) ui.ask("experiment.variant");
 }
@@ -175,7 +161,7 @@ void ExperimentForm::draw_varied(const Varied& varied, Ui& ui) {
     sort_values(next);
     ui.ask("experiment.vary", varied.pointer + (next.empty() ? "" : '=' + values_text(next)));
   }
-  if (const auto typed = text_field(in_form(group, "values"), values_text(varied.values), ui))
+  if (const auto typed = fields_.draw(in_form(group, "values"), values_text(varied.values), ui))
     ui.ask("experiment.vary", varied.pointer + '=' + *typed);
   if (!ImGui::IsItemActive()) explain_item(ui, "Type any values, or a range such as 1s..9s/2s");
 }
@@ -217,7 +203,7 @@ void ExperimentForm::draw(const ExperimentDesk& desk, Ui& ui) {
   draw_measure_choices(desk.file(), ui);
   draw_run_choices(desk.file(), ui);
   ui.heading("Title");
-  if (const auto title = text_field("experiment/form/title", label_of(desk.file().value("title", Json(""))), ui))
+  if (const auto title = fields_.draw("experiment/form/title", label_of(desk.file().value("title", Json(""))), ui))
     ui.ask("experiment.title", *title);
   ImGui::Dummy({1, ui.em(0.5F)});
   ImGui::PopStyleVar(2);

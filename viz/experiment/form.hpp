@@ -5,6 +5,7 @@
 
 #include "viz/editor/experiment/settings.hpp"
 #include "viz/experiment/desk.hpp"
+#include "viz/panels/editor_fields.hpp"
 
 namespace lockstep::viz {
 
@@ -23,15 +24,13 @@ class ExperimentForm {
   void draw_varied(const Varied& varied, Ui& ui);
   void draw_settings(Ui& ui);
   void draw_randomness(const Json& file, Ui& ui) const;
-  /// The new text, once the user has left the field.
-  std::optional<std::string> text_field(const std::string& name, const std::string& text, Ui& ui);
 
   std::uint64_t version_ = 0;
   Json scenario_;  // in the editor's form; null: it is invalid
   std::vector<std::string> locks_;
   std::map<std::string, std::string> problems_;  // of each variant that is offered; empty: none
   std::vector<Varied> varied_;
-  std::string typed_;
+  TextFields fields_;
 };
 
 }  // namespace lockstep::viz

@@ -5,6 +5,7 @@
 #include "viz/editor/experiment/randomness.hpp"
 #include "viz/editor/experiment/settings.hpp"
 #include "viz/editor/experiment/variants.hpp"
+#include "viz/editor/name_edits.hpp"
 #include "viz/experiment/desk.hpp"
 
 namespace lockstep::viz {
@@ -69,10 +70,7 @@ void toggle_randomness(ExperimentDesk& desk, Model& model, const std::string& ki
 }
 
 void set_title(ExperimentDesk& desk, Model& model, const std::string& title) {
-  desk.lab().apply(model, [&](Json scenario) {
-    scenario["title"] = title;
-    return checked_edit(std::move(scenario), "another title");
-  });
+  desk.lab().apply(model, [&](const Json& scenario) { return with_title(scenario, title); });
 }
 
 std::vector<Offer> setting_offers(const ExperimentDesk& desk) {

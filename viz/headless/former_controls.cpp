@@ -24,6 +24,9 @@ std::string present_name_of(const std::string& control) {
                                                            {"tab/editor", "tab/lab"},
                                                            {"tab/why", "tab/verdicts"}};
   if (const auto found = names.find(control); found != names.end()) return found->second;
+  if (control == "editor/fencing" || control == "lab/algorithm.fencing" ||
+      control == "lab/storage.checks_fencing_token")
+    return "editor/fencing/writes";
   const std::string rest = control.substr(control.find('/') + 1);
   if (control.starts_with("lab/remove-fault/")) return "editor/" + rest;
   return control.starts_with("editor/") && rest.find('.') < rest.find('/') ? "lab/" + rest : control;
@@ -40,6 +43,11 @@ std::optional<Intent> intent_of_former(const std::string& control) {
       {"compare/seed", "compare.seed"},   {"compare/real", "compare.real"},
       {"compare/close", "compare.close"}, {"lab/plot/timing", "lab.find-failure"}};
   if (const auto found = actions.find(control); found != actions.end()) return Intent{found->second, ""};
+  if (control == "editor/fencing") return Intent{"lock.fencing", ""};
+  if (control == "lab/algorithm.fencing") return Intent{"lab.toggle", "/algorithm/fencing"};
+  if (control == "lab/storage.checks_fencing_token") return Intent{"lab.toggle", "/storage/checks_fencing_token"};
+  if (control.starts_with("experiment/form/variant/") && control.ends_with(" + fencing"))
+    return Intent{"experiment.variant", control.substr(control.rfind('/') + 1)};
   if (control.starts_with("branches/")) return Intent{"lab.branch", control.substr(control.find('/') + 1)};
   const std::string last = control.substr(control.rfind('/') + 1);
   if (control.starts_with("compare/") && find_algorithm(last) != nullptr) return Intent{"compare.algorithm", last};

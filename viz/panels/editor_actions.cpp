@@ -3,10 +3,15 @@
 #include <sstream>
 
 #include "algorithms/registry.hpp"
+#include "sim/scenario/format/write.hpp"
 #include "viz/editor/fault_edits.hpp"
+#include "viz/editor/fencing_edits.hpp"
 #include "viz/editor/lock_edits.hpp"
+#include "viz/editor/name_edits.hpp"
 #include "viz/editor/process_edits.hpp"
+#include "viz/editor/puzzle_file.hpp"
 #include "viz/editor/system_edits.hpp"
+#include "viz/panels/exercise_controls.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/palette.hpp"
 
@@ -66,6 +71,43 @@ Edit add_step(const Json& scenario, const std::string& argument) {
   return with_step(scenario, pointer, kind);
 }
 
+/// For an argument of a name, a space and the rest.
+EditOperation of_name_and_rest(Edit (*operation)(Json, const std::string&, const std::string&)) {
+  return [operation](const Json& scenario, const std::string& argument) {
+    const std::size_t space = argument.find(' ');
+    return operation(scenario, argument.substr(0, space), space == std::string::npos ? "" : argument.substr(space + 1));
+  };
+}
+
+Edit choose_fencing(const Json& scenario, const std::string& name, const ExerciseRules& rules) {
+  if (name.empty()) return with_fencing(scenario, !has_fencing(scenario));
+  const bool keeps_tokens =
+      is_offered_by(rules, "/storage/checks_fencing_token") && !is_offered_by(rules, "/algorithm/fencing");
+  for (const FencingChoice& choice : fencing_choices)
+    if (name == choice.name) return with_fencing_chosen(scenario, choice.fencing, keeps_tokens);
+  return refused_edit("expected off, writes or reads-and-writes, found " + quote(name));
+}
+
+Edit toggle_setting(Json scenario, const std::string& pointer) {
+  Json& setting = scenario[Json::json_pointer(pointer)];
+  setting = setting != true;
+  return {.scenario = std::move(scenario), .note = "switch " + pointer};
+}
+
+void save_puzzle(Model& model, const LabDesk& lab, const std::string& file) {
+  const Recording* const shown = lab.has_scenario() ? lab.current_run() : nullptr;
+  const Edit puzzle = shown == nullptr || is_cut_short(*shown)
+                          ? refused_edit("it needs a scenario that has run to its end")
+                          : puzzle_from(*shown, lab.branches().json().value("title", document_name(model)));
+  if (!puzzle.scenario) {
+    model.notice = "no puzzle: " + puzzle.note;
+    model.failed_write = {"Cannot make a puzzle: " + puzzle.note + '.', false};
+    return;
+  }
+  model.export_file(export_path(model, file, "-puzzle.json"), file_text(*puzzle.scenario));
+  model.wishes.back().request.note = puzzle.note;
+}
+
 void begin_new_scenario(Model& model, LabDesk& lab, const std::string& argument) {
   if (model.has_unsaved_edits && argument != "discard") return model.open_palette("scenario.new");
   if (lab.has_scenario()) model.document.saved = lab.branches().json();  // so that no draft asks about them again
@@ -89,6 +131,17 @@ void add_scenario_actions(ActionList& list, const LabDeskPtr& lab) {
       {.name = "scenario.save-as", .title = "Save the scenario under a name", .run = [lab](Model& model, const auto&) {
          if (lab->has_scenario() && model.has_run()) ask_where_to_save(model, proposed_save_path(model, *lab));
        }});
+  list.add({.name = "puzzle.save",
+            .title = "Save this failure as a puzzle",
+            .run = [lab](Model& model, const std::string& file) { save_puzzle(model, *lab, file); },
+            .argument_hint = "[FILE]"});
+  add_edit(list, lab,
+           {.name = "scenario.title", .title = "Change the title", .argument_hint = "TEXT", .operation = with_title});
+  add_edit(list, lab,
+           {.name = "lab.toggle",
+            .title = "Turn a setting on or off",
+            .argument_hint = "POINTER",
+            .operation = toggle_setting});
   list.add({.name = "editor.toggle",
             .title = "Open or close the editor",
             .keys = {"E"},
@@ -125,11 +178,13 @@ void add_lock_actions(ActionList& list, const LabDeskPtr& lab) {
             .run = [lab](Model& model, const std::string& name) { lab->choose_lock(model, name); },
             .argument_hint = "NAME",
             .offers = locks});
-  add_edit(
-      list, lab,
-      {.name = "lock.fencing", .title = "Turn fencing on or off", .operation = [](const Json& scenario, const auto&) {
-         return with_fencing(scenario, !has_fencing(scenario));
-       }});
+  add_edit(list, lab,
+           {.name = "lock.fencing",
+            .title = "Turn fencing on or off",
+            .argument_hint = "[off, writes or reads-and-writes]",
+            .operation = [lab](const Json& scenario, const std::string& name) {
+              return choose_fencing(scenario, name, lab->rules());
+            }});
   add_edit(
       list, lab,
       {.name = "lock.renewal",
@@ -157,6 +212,16 @@ void add_process_actions(ActionList& list, const LabDeskPtr& lab) {
             .argument_hint = "NAME",
             .operation = without_client,
             .offers = clients});
+  add_edit(list, lab,
+           {.name = "client.repeat",
+            .title = "Let a client repeat its steps",
+            .argument_hint = "NAME TIMES",
+            .operation = of_name_and_rest(with_repetition)});
+  add_edit(list, lab,
+           {.name = "process.rename",
+            .title = "Rename a client, server or store",
+            .argument_hint = "OLD NEW",
+            .operation = of_name_and_rest(with_name)});
   add_edit(list, lab,
            {.name = "step.add", .title = "Insert a step", .argument_hint = "POINTER KIND", .operation = add_step});
   add_edit(list, lab,

@@ -6,6 +6,7 @@
 
 #include "sim/scenario/format/user_lock.hpp"
 #include "sim/scenario/format/write.hpp"
+#include "viz/editor/fencing_edits.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/panels/editor_sections.hpp"
 #include "viz/panels/exercise_controls.hpp"
@@ -52,7 +53,7 @@ class EditorPanel final : public Panel {
     Json json = lab_->current_run() != nullptr ? lab_->branches().json() : to_json(model.recording->scenario);
     // lab.set can put short forms there.
     if (!json["algorithm"].is_object() || !json["nodes"].is_object()) json = to_json(model.recording->scenario);
-    has_fencing_ = has_fencing(json);
+    fencing_ = fencing_in(json);
     has_renewal_ = has_renewal(json);
     has_script_ = json["algorithm"].contains("lua");
     sections_.show(std::move(json), model.recording->scenario);
@@ -135,20 +136,28 @@ class EditorPanel final : public Panel {
       if (chip(ui, mark, label, is_on, hint)) ui.ask(action);
     };
     if (has_script_) offer("editor/lua", "Script", false, "Edit the lock's Lua code", "lua.edit");
-    // An exercise may have a switch for either half.
-    const std::string tokens = "/algorithm/fencing", check = "/storage/checks_fencing_token";
-    if (!controls_.has_drawn(tokens) && !controls_.has_drawn(check)) {
-      controls_.claim(check);
-      if (can_switch_fencing(shown) && controls_.claim(tokens))
-        offer("editor/fencing", "Fencing", has_fencing_, "Every grant has a token, and the store rejects older ones",
-              "lock.fencing");
-    }
     if (can_switch_renewal(shown))
       offer("editor/renewal", "Renewal", has_renewal_, "The holder renews its lease in the background", "lock.renewal");
+    draw_fencing(shown, ui);
     const std::optional<Explanation>& explanation = lab_->diagnosis().explanation();
     if (!explanation || std::none_of(explanation->thresholds.begin(), explanation->thresholds.end(),
                                      [](const Threshold& one) { return one.pointer == ttl; }))
       controls_.draw_as(ttl, "TTL", ui);
+  }
+
+  void draw_fencing(const Scenario& shown, Ui& ui) {
+    controls_.claim("/storage/checks_fencing_token");
+    if (!can_switch_fencing(shown)) return;
+    controls_.claim("/algorithm/fencing");
+    ImGui::AlignTextToFramePadding();
+    ui.words("Fencing");
+    ImGui::SameLine();
+    ToggleRow toggles(ui);
+    for (const FencingChoice& choice : fencing_choices)
+      if (toggles.add(fmt::format("editor/fencing/{}", choice.name), choice.label, choice.fencing == fencing_,
+                      choice.help) &&
+          choice.fencing != fencing_)
+        ui.ask("lock.fencing", choice.name);
   }
 
   static void draw_fault_tools(Ui& ui) {
@@ -180,7 +189,8 @@ class EditorPanel final : public Panel {
   EditorSections sections_;
   std::uint64_t version_ = 0, openings_ = 0;
   std::size_t faults_ = 0;
-  bool has_fencing_ = false, has_renewal_ = false, has_script_ = false;
+  Fencing fencing_ = Fencing::off;
+  bool has_renewal_ = false, has_script_ = false;
   float feedback_high_ = 0, odds_high_ = 0;
 };
 

@@ -10,6 +10,7 @@
 #include "sim/analysis/index/wording.hpp"
 #include "sim/services/list/services.hpp"
 #include "viz/editor/lock_edits.hpp"
+#include "viz/editor/name_edits.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/system_edits.hpp"
 #include "viz/lab/hand.hpp"
@@ -68,6 +69,17 @@ void draw_counter(const std::string& what, const std::string& label, bool can_re
   ui.words(label);
 }
 
+void draw_repetition(const std::string& client, const std::string& present, Ui& ui) {
+  ImGui::AlignTextToFramePadding();
+  ui.words("Repeat");
+  ImGui::SameLine();
+  ToggleRow toggles(ui);
+  for (const auto& [times, label] :
+       {std::pair("1", "no"), {"2", "2 times"}, {"5", "5 times"}, {"forever", "to the end"}})
+    if (toggles.add(fmt::format("editor/repeat/{}", times), label, present == times))
+      ui.ask("client.repeat", client + ' ' + times);
+}
+
 }  // namespace
 
 void EditorSections::show(Json json, const Scenario& scenario) {
@@ -88,6 +100,7 @@ void EditorSections::show(Json json, const Scenario& scenario) {
                                         scenario.network.loss * 100)},
                 {"clocks", wrong.empty() ? "no drift or offset at the start"
                                          : fmt::format("wrong on {}", fmt::join(wrong, ", "))},
+                {"names", "the title, clients, servers and stores"},
                 {"run", fmt::format("{}, seed {}", exports::short_length(scenario.duration), lab_->seed())}};
   if (service_of(scenario).original != nullptr) summaries_["servers"] += ", " + with_count(replicas_, "replica");
 }
@@ -116,6 +129,7 @@ void EditorSections::draw_section(std::string_view name, const Model& model, Ui&
   if (name == "clocks") return draw_clocks(model, ui);
   if (name == "options") return draw_options(ui);
   if (name == "run") return draw_run(ui);
+  if (name == "names") return draw_names(ui);
   if (name == "clients") {
     draw_clients(model, ui);
     return draw_rest("/jobs/", ui, "Jobs");
@@ -171,6 +185,7 @@ void EditorSections::draw_clients(const Model& model, Ui& ui) {
   if (!scenario_.contains(at) || !scenario_[at].is_array()) return draw_rest(chosen->pointer + '/', ui);
   const Json& steps = scenario_[at];
   draw_steps(steps, does, ui);
+  draw_repetition(chosen->name, repetition_of(steps), ui);
   if (chip(ui, "editor/add-step", "+ Step", adds_step_, "Before the final release; \u2191 moves it"))
     adds_step_ = !adds_step_;
   beside(ui, "Remove " + chosen->name);
@@ -255,6 +270,15 @@ void EditorSections::draw_options(Ui& ui) {
     for (const char* key : {"renewal", "lost_key", "extends_expired"}) controls_->claim(pointer_to("/algorithm", key));
   if (replicas_ == 0) controls_->claim("/algorithm/check_synced_replicas");
   draw_rest("/algorithm/", ui);
+}
+
+void EditorSections::draw_names(Ui& ui) {
+  ui.quiet("Title");
+  if (const auto title = fields_.draw("editor/title", scenario_.value("title", ""), ui))
+    ui.ask("scenario.title", *title);
+  ui.quiet("Clients, servers and stores. With another name, a process draws other random numbers.");
+  for (const std::string& name : names_to_edit(scenario_))
+    if (const auto typed = fields_.draw("editor/name/" + name, name, ui)) ui.ask("process.rename", name + ' ' + *typed);
 }
 
 void EditorSections::draw_run(Ui& ui) {

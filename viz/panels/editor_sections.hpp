@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "viz/panels/editor_fields.hpp"
 #include "viz/panels/parameter_controls.hpp"
 
 namespace lockstep::viz {
@@ -13,13 +14,14 @@ namespace lockstep::viz {
 struct EditorSection {
   std::string_view name, title;
 };
-inline constexpr std::array<EditorSection, 7> editor_sections = {{{"faults", "Faults"},
+inline constexpr std::array<EditorSection, 8> editor_sections = {{{"faults", "Faults"},
                                                                   {"clients", "Clients"},
                                                                   {"servers", "Servers"},
                                                                   {"network", "Network"},
                                                                   {"clocks", "Clocks"},
                                                                   {"options", "Lock options"},
-                                                                  {"run", "Run"}}};
+                                                                  {"run", "Run"},
+                                                                  {"names", "Names"}}};
 
 class EditorSections {
  public:
@@ -40,10 +42,12 @@ class EditorSections {
   void draw_clocks(const Model& model, Ui& ui);
   void draw_options(Ui& ui);
   void draw_run(Ui& ui);
+  void draw_names(Ui& ui);
 
   const LabDesk* lab_;
   ParameterControls* controls_;
   Json scenario_;
+  TextFields fields_;
   std::map<std::string_view, std::string> summaries_;
   std::string persistence_, latency_;
   std::size_t replicas_ = 0;

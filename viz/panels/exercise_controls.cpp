@@ -6,6 +6,7 @@
 #include "algorithms/registry.hpp"
 #include "sim/input/units.hpp"
 #include "sim/teach/grade/plain_words.hpp"
+#include "viz/editor/lock_edits.hpp"
 #include "viz/shell/controls.hpp"
 
 namespace lockstep::viz {
@@ -136,9 +137,20 @@ std::vector<ExerciseControl> exercise_controls(const LabDesk& lab, const Scenari
   return list.take();
 }
 
+bool is_offered_by(const ExerciseRules& rules, const std::string& pointer) {
+  const auto covers = [&pointer](const std::string& one) { return (pointer + '/').starts_with(one + '/'); };
+  return std::any_of(rules.may_change.begin(), rules.may_change.end(), covers) ||
+         std::any_of(rules.answer.begin(), rules.answer.end(), [&](const Change& one) { return covers(one.pointer); });
+}
+
 void draw_exercise_controls(const Model& model, const LabDesk& lab, ParameterControls& controls, Ui& ui) {
   bool follows_switch = false;
-  for (const ExerciseControl& control : exercise_controls(lab, model.recording->scenario)) {
+  const Scenario& shown = model.recording->scenario;
+  const bool chooses_fencing = can_switch_fencing(shown) && is_offered_by(lab.rules(), "/storage/checks_fencing_token");
+  for (const ExerciseControl& control : exercise_controls(lab, shown)) {
+    if (chooses_fencing &&
+        (control.pointer == "/algorithm/fencing" || control.pointer == "/storage/checks_fencing_token"))
+      continue;
     const bool is_switch = control.kind == ControlKind::parameter && control.parameter.kind == ParameterKind::flag;
     if (std::exchange(follows_switch, is_switch) && is_switch) beside(ui, "\u2713 " + control.label);
     if (control.kind == ControlKind::parameter) controls.draw(control.parameter, ui);

@@ -28,7 +28,10 @@ struct ExerciseControl {
 /// One for each change of the answer, and for what else the exercise allows. A slider reaches beyond the answer.
 std::vector<ExerciseControl> exercise_controls(const LabDesk& lab, const Scenario& shown);
 
-/// Except those for the lock, its script and renewal, which the editor always has.
+/// Whether the answer changes this setting, or the exercise says that it may be changed.
+bool is_offered_by(const ExerciseRules& rules, const std::string& pointer);
+
+/// Except those for the lock, its script, fencing and renewal, which the editor always has.
 void draw_exercise_controls(const Model& model, const LabDesk& lab, ParameterControls& controls, Ui& ui);
 
 }  // namespace lockstep::viz

@@ -150,6 +150,9 @@ void LabDesk::tell_editing(Model& model) {
   model.can_undo = branches_.can_undo();
   model.can_redo = branches_.can_redo();
   model.saved_name = model.can_undo || model.has_unsaved_edits || branches_.json() == model.document.saved ? model.document.name : "";
+  if (branches_.json().value("title", Json()) != branches_.root().at("title") && !shown_->scenario.is_counterexample &&
+      !model.saved_name.empty())
+    model.saved_name = shown_->scenario.title;  // the user's own
   // A list of problems begins with a line that counts them.
   const std::size_t listed = problems_.find("\n  /");
   const std::size_t begin = listed == std::string::npos ? 0 : listed + 3;
@@ -232,7 +235,12 @@ void LabDesk::show_goal(bool on) {
 void LabDesk::choose_lock(Model& model, const std::string& name) {
   const std::shared_ptr<const grading::Exercise> exercise = has_scenario() ? reviewer_.exercise() : nullptr;
   apply(model, [&](const Json& scenario) {
-    return exercise ? with_lock_in_exercise(*exercise, scenario, name, model.is_editing) : with_lock(scenario, name);
+    std::vector<const Json*> earlier;
+    for (std::size_t branch = branches_.current(); branch != 0;) {
+      branch = branches_.nodes()[branch].parent;
+      earlier.insert(earlier.begin(), &branches_.nodes()[branch].json);
+    }
+    return exercise ? with_lock_in_exercise(*exercise, scenario, name, model.is_editing, earlier) : with_lock(scenario, name, earlier);
   });
 }
 

@@ -145,6 +145,9 @@ void draw_other_forms(Model& model, Ui& ui) {
   offer("lab/save-view", "The view", "A small file that opens exactly what you see (Ctrl+Shift+S)", "view.save");
   ImGui::SameLine();
   offer("lab/save-page", "A web page", "With the timeline, the narration and the verdicts", "page.save");
+  beside(ui, "A puzzle");
+  offer("lab/save-puzzle", "A puzzle", "Without its faults, for a student to cause this failure by hand",
+        "puzzle.save");
 }
 
 void draw_file_choices(Model& model, Ui& ui) {

@@ -125,7 +125,7 @@ test("from nothing to Kleppmann's pause and its fix by fencing, and the download
   const end = await viewer.point("fault/0", 1);
   assert.match((await viewer.drag(end, { x: end.x + plot.width * 0.45, y: end.y })).verdict, /Data corrupted/);
   await viewer.page.screenshot({ path: artefact("editor-pause.png") });
-  const fenced = await viewer.click("editor/fencing");
+  const fenced = await viewer.click("editor/fencing/writes");
   assert.match(fenced.verdict, /data is intact/);
   await viewer.page.screenshot({ path: artefact("editor-fenced.png") });
   assert.ok(viewer.gestures <= 20);

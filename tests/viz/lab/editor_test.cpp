@@ -187,7 +187,7 @@ TEST_CASE("every lock can be chosen, and random edits then give a scenario that 
     const Scenario scenario = accepted(json);
     CHECK(scenario.service == lock.service);
     CHECK(scenario.nodes.size() == (lock.majority ? 5 : 1));
-    CHECK(scenario.algorithm.ttl == lock.defaults.ttl);
+    CHECK(scenario.algorithm.ttl == (lock.uses("ttl") ? 10s : lock.defaults.ttl));
     CHECK(scenario.faults.size() == 1);
     const Run done = run(scenario);
     if (!lock.is_latch) CHECK(done.history.acquisitions().front().granted);

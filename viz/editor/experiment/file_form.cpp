@@ -41,6 +41,17 @@ Json with_changes(Json filed, const Json& before, const Json& after) {
   return filed;
 }
 
+/// with_changes() puts a client that was renamed last, but their order decides ties.
+void order_clients_as(const Json& edited, Json& merged) {
+  for (const char* group : {"clients", "populations"}) {
+    if (!edited.contains(group) || !merged.contains(group) || !merged[group].is_object()) continue;
+    Json ordered = Json::object();
+    for (const auto& client : edited[group].items())
+      if (merged[group].contains(client.key())) ordered[client.key()] = merged[group][client.key()];
+    if (ordered.size() == merged[group].size()) merged[group] = std::move(ordered);
+  }
+}
+
 /// The editor lists a population's members. A fault has to name the population, to follow a count that varies.
 void name_populations(Json& scenario, const Json& meaning, const std::string& file) {
   Json groups = scenario.value("populations", Json::object());
@@ -126,6 +137,7 @@ Json authors_form(const Json& filed, const Json& original, const Json& edited, c
   const Json meaning = editors_form(edited, file);
   if (meaning.is_null()) return edited;
   Json merged = with_changes(filed, original, edited);
+  order_clients_as(edited, merged);
   if (editors_form(merged, file).is_null()) {
     // A short form does not mix with the long one, so each changed section is taken whole.
     for (const auto& section : edited.items())

@@ -6,6 +6,7 @@
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/user_lock.hpp"
+#include "sim/scenario/format/write.hpp"
 #include "sim/scenario/link/untrusted.hpp"
 #include "sim/scenario/variant.hpp"
 #include "viz/editor/experiment/file_form.hpp"
@@ -33,19 +34,9 @@ Json overridden(Json scenario, const Json& overrides) {
   return apply_variant(overrides, scenario).problems.empty() ? scenario : Json();
 }
 
-/// Unless a holder raises the fence before it reads, its predecessor's late write is accepted and then overwritten.
-/// Each step keeps its index, since parameters point at steps.
-void fence_reads(const Json& steps, const std::string& pointer, bool is_on, Json& overrides) {
-  bool is_due = false;
-  for (std::size_t i = 0; steps.is_array() && i < steps.size(); ++i) {
-    const Json& step = steps[i];
-    const std::string here = pointer_to(pointer, i);
-    if (step.contains("loop")) fence_reads(step["loop"], here + "/loop", is_on, overrides);
-    if (step.contains("raise_fence") && !is_on) overrides[here] = {{"sleep", "0s"}};
-    if (step.contains("read") && is_on && is_due)
-      overrides[here] = {{"loop", Json::array({{{"raise_fence", step["read"]}}, step})}, {"times", 1}};
-    is_due = (is_due || step.contains("acquire")) && !step.contains("release") && !step.contains("raise_fence");
-  }
+bool is_fencing_ending(const std::string& ending) {
+  return ending == ending_for(Fencing::writes) || ending == ending_for(Fencing::reads_and_writes) ||
+         ending == released_fencing_ending;
 }
 
 /// `members` has pointers as keys. Those into a fault that is gone are left out.
@@ -161,7 +152,8 @@ Json VariantMaker::lock_overrides(const Algorithm& lock) const {
 }
 
 /// Returns why not, or nothing.
-std::string VariantMaker::add_fencing(const Algorithm& lock, bool is_on, Json& overrides) const {
+std::string VariantMaker::add_fencing(const Algorithm& lock, const std::string& ending, Json& overrides) const {
+  const bool is_on = is_fencing_ending(ending);
   const Scenario& scenario = scenario_.value();
   if (is_on && !lock.has_tokens && !lock.uses("fencing")) return "This lock has no fencing tokens.";
   if (is_on && scenario.stores.empty()) return "No store could check the tokens: add a write step first.";
@@ -172,17 +164,10 @@ std::string VariantMaker::add_fencing(const Algorithm& lock, bool is_on, Json& o
     const Json::json_pointer at(check);
     if (is_on != (json_.contains(at) && json_[at] == true)) overrides[check] = is_on;
   }
-  if (is_on && checks_any_token(scenario)) return "";  // fenced as its author has it
-  for (const std::string group : {"clients", "populations"}) {
-    if (!json_.contains(group)) continue;
-    for (const auto& client : json_[group].items()) {
-      const std::string pointer = pointer_to('/' + group, client.key());
-      if (client.value().contains("does")) fence_reads(client.value()["does"], pointer + "/does", is_on, overrides);
-      if (client.value().contains("read_modify_write") &&
-          (client.value().value("raise_fence", Json()) == true) != is_on)
-        overrides[pointer + "/raise_fence"] = is_on;
-    }
-  }
+  if (ending == ending_for(Fencing::reads_and_writes) && !has_reads_to_fence(json_))
+    return "No client reads under the lock.";
+  if (ending != released_fencing_ending || !checks_any_token(scenario))
+    overrides.update(read_fence_overrides(json_, is_on && ending != ending_for(Fencing::writes)));
   return "";
 }
 
@@ -205,12 +190,12 @@ MadeVariant VariantMaker::make(const std::string& name) const {
   const LockOptions& own = scenario_->algorithm;
   const std::string lock_name = lock_of_variant(name), ending = name.substr(lock_name.size());
   const Algorithm* lock = find_algorithm(lock_name == own_lock_ ? own.name : lock_name);
-  if (lock == nullptr || std::find(variant_endings.begin(), variant_endings.end(), ending) == variant_endings.end())
+  if (lock == nullptr || (!ending.empty() && ending != renewal_ending && !is_fencing_ending(ending)))
     return {.problem = "There is no lock " + quote(name) + '.'};
   Json overrides = lock_name == own_lock_ ? Json::object() : lock_overrides(*lock);
-  if (std::string problem = add_fencing(*lock, ending == variant_endings[1], overrides); !problem.empty())
+  if (std::string problem = add_fencing(*lock, ending, overrides); !problem.empty())
     return {.problem = std::move(problem)};
-  if (ending == variant_endings[2]) {
+  if (ending == renewal_ending) {
     if (lock->stays_alive || lock->defaults.extension) return {.problem = "This lock renews by itself."};
     if (!lock->uses("extension")) return {.problem = "This lock cannot renew."};
     if (json_.value("algorithm", Json()).contains("extension"))
@@ -234,7 +219,7 @@ MadeVariant VariantMaker::make(const std::string& name) const {
 
 std::optional<Json> VariantMaker::scenario_with(const std::string& lock) const {
   MadeVariant made;
-  if (scenario_ && checks_any_token(*scenario_)) made = make(lock + std::string(variant_endings[1]));
+  if (scenario_ && checks_any_token(*scenario_)) made = make(lock + released_fencing_ending);
   if (made.overrides.is_null()) made = make(lock);
   if (made.overrides.is_null()) return std::nullopt;
   return overridden(json_, made.overrides);
@@ -252,9 +237,12 @@ std::vector<std::string> VariantMaker::locks() const {
   return names;
 }
 
-Json VariantMaker::first_variants() const {
+Json VariantMaker::first_variants(bool has_released_names) const {
+  Fencing fencing = scenario_ ? fencing_in(to_json(*scenario_)) : Fencing::writes;
+  if (fencing == Fencing::off) fencing = has_reads_to_fence(json_) ? Fencing::reads_and_writes : Fencing::writes;
+  const char* const ending = has_released_names ? released_fencing_ending : ending_for(fencing);
   Json variants = Json::object();
-  for (const std::string& name : {own_lock_, own_lock_ + std::string(variant_endings[1])})
+  for (const std::string& name : {own_lock_, own_lock_ + ending})
     if (MadeVariant made = make(name); made.problem.empty()) variants[name] = std::move(made.overrides);
   return variants;
 }

@@ -2,14 +2,13 @@
 // They keep its TTL, its run length and all its faults.
 #pragma once
 
-#include <array>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "sim/scenario/format/scenario.hpp"
-#include "viz/editor/edit.hpp"
+#include "viz/editor/fencing_edits.hpp"
 
 namespace lockstep {
 struct Algorithm;
@@ -17,8 +16,10 @@ struct Algorithm;
 
 namespace lockstep::viz {
 
-/// A variant's name is its lock's, followed by one of these.
-inline constexpr std::array<std::string_view, 3> variant_endings = {"", " + fencing", " + renewal"};
+/// A variant's name is its lock's, followed by this or by the ending of a FencingChoice.
+inline constexpr const char* renewal_ending = " + renewal";
+/// Of stored experiments and scripts: fenced as the scenario is, or else with reads and writes.
+inline constexpr const char* released_fencing_ending = " + fencing";
 
 struct MadeVariant {
   Json overrides{};  ///< null: it cannot be made
@@ -35,13 +36,13 @@ class VariantMaker {
   std::optional<Json> scenario_with(const std::string& lock) const;
   /// The scenario's own, those that are usually compared, and those that the experiment names.
   std::vector<std::string> locks() const;
-  /// The scenario's lock alone and with fencing, as far as that can be.
-  Json first_variants() const;
+  /// The scenario's lock alone and with its own fencing, or else with as much as it can have.
+  Json first_variants(bool has_released_names = false) const;
 
  private:
   std::vector<Json> server_choices(const Algorithm& lock) const;
   Json lock_overrides(const Algorithm& lock) const;
-  std::string add_fencing(const Algorithm& lock, bool is_on, Json& overrides) const;
+  std::string add_fencing(const Algorithm& lock, const std::string& ending, Json& overrides) const;
   MadeVariant fitted(Json overrides) const;
 
   Json json_;

@@ -1,0 +1,70 @@
+// A teacher names things, lets a client repeat, changes the lock and sets a puzzle, by the editor's controls.
+#include "tests/viz/author.hpp"
+
+namespace lockstep::viz {
+
+TEST_CASE("teacher: a title and a name are typed, and saved in the open file") {
+  enter_authors_folder();
+  Author user;
+  user.act("panel.editor");
+  user.tap("editor/section/names");
+  for (const auto& [field, text] : {std::pair("editor/name/alice", "Ada"), std::pair("editor/title", "Week 6")}) {
+    user.tap(field);
+    user.key("Ctrl+A");
+    ImGui::GetIO().AddInputCharactersUTF8(text);
+    user.frames(2);
+    user.key("Enter");
+  }
+  user.save_png(artefact("names.png"));
+  user.act("lab.save");
+  CHECK(title_of(user.model()) == "Week 6");
+  const std::string expected = with_replaced(lecture_text, "Week 5: the paused holder", "Week 6");
+  CHECK(Json::parse(on_disk("lecture.json")) ==
+        Json::parse(with_replaced(with_replaced(expected, "alice", "Ada"), R"("pause": "alice")", R"("stop": "Ada")")));
+}
+
+TEST_CASE("teacher: a client repeats its steps, and values outlast a lock that has no use for them") {
+  Author user("");
+  user.act("scenario.new");
+  const auto grants_after = [&user](const char* control) {
+    user.tap(control);
+    return user.model().recording->story.holds.size();
+  };
+  CHECK(grants_after("editor/repeat/forever") == 6);  // 3 s of work and 2 s of sleep, for 30 s
+  CHECK(grants_after("editor/repeat/2") == 2);
+  user.tap("editor/fencing/reads-and-writes");
+  user.save_png(artefact("repeat.png"));
+  CHECK(grants_after("editor/repeat/1") == 1);
+  user.set_ttl("7s");
+  for (const char* lock : {"setnx", "set-get-del"}) user.act("lock.set", lock);
+  CHECK(user.scenario().algorithm.ttl == 7s);
+  CHECK(user.scenario().algorithm.retry_delay == Distribution::constant(1s));
+}
+
+TEST_CASE("teacher: a failing run is saved as a puzzle, which a student solves") {
+  enter_authors_folder();
+  put_on_disk("lecture-puzzle.json", "mine");
+  Author user;
+  user.act("scenario.save-as");
+  user.tap("lab/save-puzzle");
+  CHECK(on_disk("lecture-puzzle.json") == "mine");
+  user.tap("confirm/yes");
+  CHECK(on_disk("lecture.json") == lecture_text);
+  user.set_ttl("25s");
+  user.act("puzzle.save", "none.json");
+  CHECK_FALSE(std::filesystem::exists("none.json"));
+  user.tap("failure/close");
+
+  user.open("lecture-puzzle.json");
+  CHECK(user.model().recording->run.violations.empty());
+  user.act("cursor.set", "1s");
+  user.tap("by-hand/pause/alice");
+  user.save_png(artefact("puzzle.png"));
+  CHECK_FALSE(user.model().is_puzzle_solved);
+  for (int i = 0; i < 3; ++i) user.act("schedule.last");
+  user.tap("by-hand/resume/alice");
+  for (int i = 0; i < 3; ++i) user.act("schedule.last");
+  CHECK(user.model().is_puzzle_solved);
+}
+
+}  // namespace lockstep::viz
