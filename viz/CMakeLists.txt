@@ -2,7 +2,7 @@
 
 # What a run says, read from its trace: state at a moment, questions, causes, search.
 lockstep_library(viz_story OPTIMISE -O2 PARTS story LINKS lockstep::picture)
-# Editing a story and running it again: parameters, faults by hand, branches, seeds, odds, documents, lessons.
+# Editing a story and running it again: parameters, faults by hand, branches, seeds, documents, lessons.
 lockstep_library(viz_lab OPTIMISE -Og PARTS lab editor editor/experiment document
                  LINKS lockstep::teach lockstep::viz_story)
 

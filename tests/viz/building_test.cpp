@@ -5,6 +5,7 @@
 
 #include "sim/services/list/words.hpp"
 #include "tests/viz/support.hpp"
+#include "viz/headless/former_actions.hpp"
 #include "viz/panels/editor_sections.hpp"
 #include "viz/shell/right_to_left.hpp"
 
@@ -209,7 +210,7 @@ TEST_CASE("a saved file keeps its name, also as a draft, and discarded edits are
   user.act("lab.save", file);
   CHECK(title_of(user.model()) == "my-race");
   user.open(file);
-  user.tap({"editor/fencing/writes", "save-as"});
+  user.tap({"editor/fencing/writes", "menu", "save-as"});
   CHECK(user.model().palette_text == file);
   user.save_png(artefact("built-save.png"));
   user.tap({"palette/cancel"});
@@ -246,7 +247,7 @@ TEST_CASE("scripts of 0.6.0 find their actions and controls") {
   int count = 0;
   for (std::string name; names >> name; ++count) {
     INFO(name);
-    CHECK(viewer.app().actions().find(name) != nullptr);
+    CHECK((viewer.app().actions().find(name) != nullptr || former_actions().find(name) != nullptr));
   }
   CHECK(count > 160);
   CHECK(

@@ -116,7 +116,7 @@ TEST_CASE("the headline warns of a run that ends before a move does", "[viz]") {
     for (const char* move : {begin, end}) {
       user.tap("by-hand");
       user.play(move);
-      user.tap("present");
+      user.tap("tab/story");
       CHECK((user.app().marks().find("headline/unfired") != nullptr) == (move == begin));
       const std::vector<std::string>& caveats = user.model().recording->verdict.caveats;
       CHECK((!caveats.empty() && caveats.back().ends_with("is still held at the end")) == (*move == 'h'));
@@ -160,7 +160,7 @@ TEST_CASE("a held message is still held when fencing shifts the times, and in a 
     const std::uint64_t digest = user.model().trace().digest();
     std::filesystem::remove(artefact("by-hand-link.txt"));
     REQUIRE(user.perform("view.link", artefact("by-hand-link.txt")));
-    user.tap("present");
+    user.tap("by-hand/leave");
     user.open(artefact("by-hand-link.txt"));
     CHECK(user.model().is_scheduling());
     CHECK(user.model().trace().digest() == digest);

@@ -104,11 +104,11 @@ TEST_CASE("the stage names an outage, stops at a cause, and keeps Esc for its me
   }
   SECTION("menu") {
     REQUIRE(viewer.click("stage/worker-2", 0.5F, 0.5F, 1));
-    REQUIRE(viewer.find("stage/menu/crash") != nullptr);
+    REQUIRE(viewer.find("hand/crash") != nullptr);
     viewer.press("Esc");
     viewer.frames(2);
     CHECK(viewer.model().is_presenting);
-    CHECK(viewer.app().marks().find("stage/menu/crash") == nullptr);
+    CHECK(viewer.app().marks().find("hand/crash") == nullptr);
   }
 }
 

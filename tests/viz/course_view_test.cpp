@@ -127,7 +127,7 @@ TEST_CASE("drafts: edits belong to the run on the screen, not to a file that fai
 
 TEST_CASE("a narrow window has every button and tab of a wide one, none over another") {
   const auto is_control = [](const std::string& name) {
-    return name.starts_with("tab/") ||
+    return name.starts_with("tab/") || name.starts_with("pane/") ||
            (name.find('/') == std::string::npos && name != "headline" && name != "timeline");
   };
   std::vector<std::string> names;
@@ -149,9 +149,10 @@ TEST_CASE("a narrow window has every button and tab of a wide one, none over ano
     std::vector<Area> areas;
     for (const std::string& name : names) {
       INFO(name << " at " << width);
-      const Control* const control = narrow.app().marks().find(name);
+      const Control* const control = narrow.find(name);
       REQUIRE(control != nullptr);
       CHECK(control->area.right <= static_cast<float>(width));
+      if (!narrow.model().menu.empty()) continue;  // which lies over the rest
       CHECK(std::none_of(areas.begin(), areas.end(), [&](const Area& other) { return other.overlaps(control->area); }));
       areas.push_back(control->area);
     }

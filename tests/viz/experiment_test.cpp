@@ -134,7 +134,7 @@ TEST_CASE("a cell leads to a violating seed under each variant, to one of those 
     user.open_values(authors_experiment(), "cells.json");
     const Model& model = user.model();
     CHECK(user.shows("experiment/expectation/failed"));
-    CHECK(user.shows("experiment/expectation/held"));
+    CHECK_FALSE(user.shows("experiment/expectation/held"));
     CHECK(user.check_against_sweep(artefact("cells.json"), "mutual_exclusion") >= 2);
     user.act("experiment.runs", "31");
     const auto before = user.tooltips();

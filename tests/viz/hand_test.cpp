@@ -155,8 +155,9 @@ TEST_CASE("typing into the filter counts what matches, and no letter is taken fo
   CHECK(viewer.model().theme == theme);
 }
 
-TEST_CASE("a bookmark leads back to time, zoom and scale", "[viz]") {
+TEST_CASE("a script's bookmark leads back to time, zoom and scale", "[viz]") {
   Viewer viewer;
+  viewer.model().is_scripted = true;
   viewer.perform("view.zoom-in", "0.2 0.6");
   viewer.perform("cursor.set", "10.2s");
   REQUIRE(viewer.press("Ctrl+3"));
@@ -216,13 +217,12 @@ TEST_CASE("what is pointed at explains itself in lines of a readable width", "[v
 
 TEST_CASE("two actions never share a key", "[viz]") {
   Viewer viewer("");
-  std::vector<std::string> keys;
+  std::set<std::pair<KeyScope, std::string>> keys;
   for (const Action& action : viewer.app().actions().all())
     for (const std::string& key : action.keys) {
       CAPTURE(action.name, key);
       CHECK(chord_named(key).key != Key::none);
-      CHECK(std::find(keys.begin(), keys.end(), key) == keys.end());
-      keys.push_back(key);
+      CHECK(keys.emplace(action.scope, key).second);
     }
 }
 

@@ -380,8 +380,7 @@ TEST_CASE("seeds and odds") {
   CHECK(violations(viewer) > 0);
   REQUIRE(viewer.perform("lab.odds", "on"));
   viewer.settle();
-  CHECK(viewer.app().marks().find("lab/odds-bar") != nullptr);
-  viewer.save_png(artefact("odds.png"));
+  CHECK(viewer.model().notice == "fails in 200 of 200 runs");
 }
 
 TEST_CASE("a view file opens the same run at the same place") {

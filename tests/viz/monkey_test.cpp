@@ -37,7 +37,6 @@ void check_random_events(int events) {
       viewer.perform("experiment.runs", "1");
       const std::vector<Offer> sliders = viewer.app().actions().find("experiment.vary")->offers(viewer.model());
       if (!sliders.empty()) viewer.perform("experiment.vary", sliders[dice.below(sliders.size())].argument);
-      viewer.perform("lab.odds", "off");
       while (viewer.app().panel("experiment")->is_busy()) viewer.frames(1);
       viewer.frames(2);
       if (viewer.click("experiment/chart", dice.part())) ++plots_seen;
@@ -95,7 +94,6 @@ void check_random_events(int events) {
       }
       case 8:
         if (dice.below(40) == 0) {
-          viewer.perform("lab.odds", "off");  // opening waits for all work, and 2000 runs of a crowd take minutes
           viewer.open(catalogue(stories[dice.below(std::size(stories))]));
         }
         if (dice.below(30) == 0) {

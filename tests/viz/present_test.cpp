@@ -84,7 +84,7 @@ TEST_CASE("presenting: a click crashes a server or cuts a link, and a later one 
   lecturer.tap("stage/link/A/worker-1");
   CHECK_FALSE(lecturer.model().recording->story.cuts.at(0).lasts);
   lecturer.tap("stage/worker-2", 1);
-  lecturer.tap("stage/menu/crash");
+  lecturer.tap("hand/crash");
   CHECK_THAT(lecturer.stage(), ContainsSubstring("worker-2: crashed"));
 }
 
@@ -167,6 +167,7 @@ TEST_CASE("an edited run says so, drops the old text, and a found failure is in 
   const Violation& found = viewer.model().recording->run.violations.at(0);
   CHECK(viewer.model().cursor.at == found.at);
   CHECK(viewer.part_of_time(found.at + found.lasted) - viewer.part_of_time(found.at) >= 0.09F);
+  viewer.tap("menu");
   viewer.tap("reset");
   CHECK(title_of(viewer.model()) == title);
 }

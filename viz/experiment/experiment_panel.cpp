@@ -75,7 +75,7 @@ class ExperimentPanel final : public Panel {
   }
 
   bool takes_over(Model& model, std::string_view action, const std::string& argument) override {
-    if (action == "select.none" && !model.palette_is_open && !model.help_is_open && !ImGui::GetIO().WantTextInput)
+    if (action == "select.none" && !model.has_dialog() && !ImGui::GetIO().WantTextInput)
       model.screen == Screen::runs ? desk_.comparison().close(model) : desk_.stop();
     if (model.screen != Screen::experiment) return false;
     if (action == "lab.save" || action == "scenario.save-as" || action == "view.link" || action == "view.save")

@@ -125,8 +125,10 @@ void ResultsView::draw_charts(Ui& ui, float height) {
   std::string tooltip;  // of all dots that lie on each other
   for (const chart::Mark& mark : painted_.marks) {
     const Area& area = mark.area;
-    ui.marks.mark(fmt::format("experiment/chart/{}/{}", mark.chart, mark.point),
-                  {at.x + area.left, at.y + area.top, at.x + area.right, at.y + area.bottom});
+    const Area on_screen{at.x + area.left, at.y + area.top, at.x + area.right, at.y + area.bottom};
+    if (ui.marks.mark_stop({fmt::format("experiment/chart/{}/{}", mark.chart, mark.point), mark.tooltip, on_screen})
+            .is_pressed)
+      ui.ask("experiment.point", fmt::format("{} {}", mark.point, mark.chart));
     if (!ImGui::IsItemHovered() || !area.contains(pointer)) continue;
     tooltip += mark.tooltip + '\n';
     if (nearest == nullptr || distance_to(area) < distance_to(nearest->area)) nearest = &mark;
@@ -140,20 +142,12 @@ void ResultsView::draw_charts(Ui& ui, float height) {
 }
 
 void ResultsView::draw_remarks(Ui& ui) const {
-  std::vector<std::string> held;
   for (const experiment::Judged& one : judged_) {
-    if (one.outcome == experiment::Judged::Outcome::held) {
-      held.push_back(one.text);
-      continue;
-    }
+    if (one.outcome == experiment::Judged::Outcome::held) continue;
     const std::string outcome(experiment::name_of(one.outcome));
     ui.words(fmt::format("{}: {}{}.", capitalised(outcome), one.text, one.found.empty() ? "" : "; " + one.found),
              Face::small, outcome_colour(one.outcome, ui.look));
     ui.mark("experiment/expectation/" + outcome);
-  }
-  if (!held.empty()) {
-    ui.words(fmt::format("These held. {}.", fmt::join(held, "; ")), Face::small, ui.look.good);
-    ui.mark("experiment/expectation/held");
   }
   if (!notes_.empty()) ui.quiet(fmt::to_string(fmt::join(notes_, " ")));
 }

@@ -33,21 +33,33 @@ std::string present_name_of(const std::string& control) {
 }
 
 std::optional<Intent> intent_of_former(const std::string& control) {
-  static const std::map<std::string, std::string> actions = {
-      {"edit", "editor.toggle"},          {"lab/save", "lab.save"},
-      {"lab/save-view", "view.save"},     {"lab/save-page", "page.save"},
-      {"lessons/next", "lessons.next"},   {"lessons/previous", "lessons.previous"},
-      {"story/predict", "story.predict"}, {"tab/steps", "panel.steps"},
-      {"tab/lessons", "panel.lessons"},   {"tab/branches", "panel.branches"},
-      {"tab/compare", "panel.compare"},   {"compare/before", "compare.before"},
-      {"compare/seed", "compare.seed"},   {"compare/real", "compare.real"},
-      {"compare/close", "compare.close"}, {"lab/plot/timing", "lab.find-failure"}};
+  static const std::map<std::string, std::string> actions = {{"by-hand", "schedule.toggle"},
+                                                             {"lab/odds", "lab.odds"},
+                                                             {"next-violation", "cursor.next-violation"},
+                                                             {"previous-violation", "cursor.previous-violation"},
+                                                             {"edit", "editor.toggle"},
+                                                             {"lab/save", "lab.save"},
+                                                             {"lab/save-view", "view.save"},
+                                                             {"lab/save-page", "page.save"},
+                                                             {"lessons/next", "lessons.next"},
+                                                             {"lessons/previous", "lessons.previous"},
+                                                             {"story/predict", "story.predict"},
+                                                             {"tab/steps", "panel.steps"},
+                                                             {"tab/lessons", "panel.lessons"},
+                                                             {"tab/branches", "panel.branches"},
+                                                             {"tab/compare", "panel.compare"},
+                                                             {"compare/before", "compare.before"},
+                                                             {"compare/seed", "compare.seed"},
+                                                             {"compare/real", "compare.real"},
+                                                             {"compare/close", "compare.close"},
+                                                             {"lab/plot/timing", "lab.find-failure"}};
   if (const auto found = actions.find(control); found != actions.end()) return Intent{found->second, ""};
   if (control == "editor/fencing") return Intent{"lock.fencing", ""};
   if (control == "lab/algorithm.fencing") return Intent{"lab.toggle", "/algorithm/fencing"};
   if (control == "lab/storage.checks_fencing_token") return Intent{"lab.toggle", "/storage/checks_fencing_token"};
   if (control.starts_with("experiment/form/variant/") && control.ends_with(" + fencing"))
     return Intent{"experiment.variant", control.substr(control.rfind('/') + 1)};
+  if (control.starts_with("lab/example/")) return Intent{"lab.seed-violating", ""};
   if (control.starts_with("branches/")) return Intent{"lab.branch", control.substr(control.find('/') + 1)};
   const std::string last = control.substr(control.rfind('/') + 1);
   if (control.starts_with("compare/") && find_algorithm(last) != nullptr) return Intent{"compare.algorithm", last};

@@ -4,6 +4,7 @@
 #include <thread>
 #include <tuple>
 
+#include "viz/headless/former_actions.hpp"
 #include "viz/headless/former_controls.hpp"
 #include "viz/panels/editor_sections.hpp"
 #include "viz/shell/panels.hpp"
@@ -44,7 +45,12 @@ void Robot::open(const std::string& path, const std::vector<Change>& changes) {
 }
 
 bool Robot::perform(const std::string& action, const std::string& argument) {
-  const bool is_done = app_.perform(action, argument);
+  const Action* const former = former_actions().find(action);
+  if (former != nullptr) {
+    model().notice.clear();
+    former->run(model(), argument);
+  }
+  const bool is_done = former != nullptr || app_.perform(action, argument);
   session_.work();
   frames(1);
   return is_done;
@@ -77,9 +83,28 @@ const Control* Robot::find_in_tab(const std::string& control) {
   return nullptr;
 }
 
+const Control* Robot::find_in_menu(const std::string& control) {
+  const bool may_be_tool = control.find('/') == std::string::npos || control.starts_with("pane/") ||
+                           control == "present/all" || control == "compare/back" || control == "by-hand/restart";
+  if (!may_be_tool || model().question) return nullptr;
+  model().palette_is_open = model().help_is_open = false;
+  model().menu = "more";
+  frames(3);
+  if (const Control* const found = app_.marks().find(control)) return found;
+  model().menu.clear();
+  frames(2);
+  return nullptr;
+}
+
 const Control* Robot::find(const std::string& control) {
+  if (!model().menu.empty()) frames(2);  // until it has its size and place
+  if (!model().menu.empty() && app_.marks().focus.find(control) == nullptr) {
+    model().menu.clear();
+    frames(2);
+  }
   if (const Control* const found = app_.marks().find(control)) return found;
   if (const std::string name = present_name_of(control); name != control) return find(name);
+  if (const Control* const found = find_in_menu(control)) return found;
   if (const Screen screen = model().screen; screen != Screen::run && !model().palette_is_open) {
     if (control.starts_with("experiment/") || control.starts_with("compare/")) return nullptr;
     model().go_to(Screen::run);
@@ -101,6 +126,12 @@ const Control* Robot::find(const std::string& control) {
 
 const Control* Robot::scroll_to(const std::string& control) {
   const Control* found = find(control);
+  if (const TabStop* const stop = app_.marks().focus.find(control);
+      stop != nullptr && model().is_scripted && model().is_scheduling() && (stop->area.top < stop->clip.top || stop->area.bottom > stop->clip.bottom)) {
+    perform("focus.set", control);  // which scrolls
+    frames(2);
+    return find(control);
+  }
   if (side_panel_of(app_, control) == nullptr && (model().screen == Screen::run || model().palette_is_open)) return found;
   const float em = platform_.fonts().em(), bottom = static_cast<float>(platform_.height()) - 1.8F * em;
   for (int notch = 0; notch < 20 && found != nullptr && found->area.bottom > bottom; ++notch) {
@@ -130,6 +161,8 @@ bool Robot::point_at(const std::string& control, float x_part, float y_part) {
 bool Robot::hover(const std::string& control, float x_part, float y_part) { return point_at(control, x_part, y_part); }
 
 bool Robot::click(const std::string& control, float x_part, float y_part, int button) {
+  // These buttons used to stay in view, so that a second click closed what the first had opened.
+  if ((control == "help" && model().help_is_open) || (control == "palette" && model().palette_is_open)) return perform(control + ".toggle");
   if (const std::optional<Intent> intent = intent_of_former(control); intent && app_.marks().find(control) == nullptr) {
     model().palette_is_open = false;
     perform(intent->action, intent->argument);
@@ -192,6 +225,9 @@ bool Robot::wheel(const std::string& control, float x_part, float y_part, float 
 bool Robot::press(const std::string& text) {
   const Chord chord = chord_named(text);
   if (chord.key == Key::none) return false;
+  if (model().is_scripted && !model().shows_page() && !compat::wants_letters(ImGui::GetIO()))
+    for (const Action& former : former_actions().all())
+      if (former.keys == std::vector{text}) return perform(former.name);
   ImGuiIO& io = ImGui::GetIO();
   compat::set_modifiers(io, chord.modifiers);
   compat::set_key(io, chord.key, true);

@@ -48,6 +48,7 @@ class Robot {
   bool save_png(const std::string& path);
 
  private:
+  const Control* find_in_menu(const std::string& control);
   const Control* find_in_tab(const std::string& control);
   /// Turns the wheel while a tab's control is below the window.
   const Control* scroll_to(const std::string& control);

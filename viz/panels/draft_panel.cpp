@@ -76,7 +76,7 @@ class DraftPanel final : public Panel {
       return ImGui::End();
     }
     if (!model.earlier_drafts.empty() && model.edits.empty() && !model.is_visiting && !model.is_read_only() &&
-        model.screen == Screen::run && !model.is_presenting)
+        model.screen == Screen::run && !model.is_presenting && !model.is_scheduling())
       draw_bar(model, ui);
   }
 
@@ -129,6 +129,7 @@ class DraftPanel final : public Panel {
     ImGui::PopStyleColor();
     ImGui::PopStyleVar();
     ui.words(title(), Face::strong, ui.look.ink);
+    ui.focus().begin_dialog();
     is_closed_ = button_at_right(ui, "recent/close", "Close");
     draw_list(model, ui);
     ImGui::End();
@@ -164,7 +165,7 @@ class DraftPanel final : public Panel {
                  label.edits))
         ui.ask("draft.restore", number);
       // The second click of a double-click would hit the draft that has moved up.
-      if (button_at_right(ui, "draft/discard" + suffix, "Discard") && !is_double_click_)
+      if (button_at_right(ui, "draft/discard" + suffix, "Discard") && (!is_double_click_ || ui.focus().is_pressing()))
         ui.ask("draft.discard", number);
       if (const auto time = model.draft_times.find(drafts[drafts.size() - i]); time != model.draft_times.end()) {
         ui.quiet(time->second);

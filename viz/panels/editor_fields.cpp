@@ -8,10 +8,11 @@ std::optional<std::string> TextFields::draw(const std::string& name, const std::
   ImGui::SetNextItemWidth(-1);
   ImGui::PushStyleColor(ImGuiCol_FrameBg, vec(ui.look.ground));
   ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
+  ui.focus().begin_field(name);
   ImGui::InputText(("##" + name).c_str(), buffer.data(), buffer.size());
   ImGui::PopStyleVar();
   ImGui::PopStyleColor();
-  ui.mark(name);
+  ui.marks.mark_field(name, "Edit: " + text);
   if (ImGui::IsItemDeactivatedAfterEdit() && typed_ != text && !typed_.empty() &&
       !compat::is_pressed(Key::escape, false))
     return typed_;

@@ -61,7 +61,8 @@ class EditorPanel final : public Panel {
 
   void draw(const Model& model, Ui& ui) override {
     if (!model.has_run() || !lab_->has_scenario()) return ui.quiet("Open a scenario to change its settings.");
-    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {ui.em(0.4F), ui.em(0.15F)});
+    ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
+                        {ui.em(0.4F), model.is_touch ? ImGui::GetStyle().FramePadding.y : ui.em(0.15F)});
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {ui.em(0.3F), ui.em(0.2F)});
     controls_.begin_frame();
     if (lab_->rules().is_set && !lab_->diagnosis().explanation())
@@ -76,8 +77,6 @@ class EditorPanel final : public Panel {
     draw_fault_tools(ui);
     ImGui::Dummy({1, ui.em(0.1F)});
     draw_diagnosis_buttons(*lab_, !model.whole_run()->run.violations.empty(), ui);
-    if (!lab_->wants_odds()) odds_high_ = 0;
-    draw_steadily(odds_high_, [&] { draw_odds(*lab_, ui); });
     draw_diagnosis(*lab_, controls_, ui);
     ImGui::Dummy({1, ui.em(0.1F)});
     sections_.draw(model, ui);
@@ -102,9 +101,12 @@ class EditorPanel final : public Panel {
         is_exercise || has_script_ || lab_->shows_counterexample() ? lab_->judgement(model) : std::nullopt;
     ImGui::BeginGroup();
     if (has_task) ui.words(lab_->task());
+    // Without a task, a run that passes is nothing to warn of.
+    const bool is_neutral =
+        lab_->is_grading() || (!is_exercise && !lab_->shows_counterexample() && model.recording->verdict.passed());
     if (judgement)
       ui.words(judgement->sentence, Face::strong,
-               lab_->is_grading()     ? ui.look.ink
+               is_neutral             ? ui.look.ink
                : judgement->is_good() ? ui.look.good
                                       : ui.look.danger_text);
     ImGui::EndGroup();
@@ -167,14 +169,13 @@ class EditorPanel final : public Panel {
       const FaultTool& tool = fault_tools.at(i);
       const std::string label(tool.label);
       if (i > 0) beside(ui, label);
-      ImGui::Button(label.c_str());
-      ui.mark(fmt::format("editor/{}", tool.name));
+      if (button(ui, fmt::format("editor/{}", tool.name), label)) ui.ask("fault.choose", std::string(tool.name));
       if (ImGui::BeginDragDropSource()) {
         ImGui::SetDragDropPayload(fault_tool_payload, &i, sizeof i);
         ImGui::TextUnformatted(label.c_str());
         ImGui::EndDragDropSource();
       } else {
-        explain_item(ui, fmt::format("{}. Drag it onto a lane.", tool.help));
+        explain_item(ui, fmt::format("{}. Drag it onto a lane or a box, or click it.", tool.help));
       }
     }
     ImGui::PopStyleColor();
@@ -191,7 +192,7 @@ class EditorPanel final : public Panel {
   std::size_t faults_ = 0;
   Fencing fencing_ = Fencing::off;
   bool has_renewal_ = false, has_script_ = false;
-  float feedback_high_ = 0, odds_high_ = 0;
+  float feedback_high_ = 0;
 };
 
 }  // namespace

@@ -35,9 +35,9 @@ std::vector<std::string> owners_of_clocks(const std::vector<Parameter>& paramete
 bool draw_section_header(const EditorSection& section, const std::string& summary, bool is_open, Ui& ui) {
   const std::string name = fmt::format("editor/section/{}", section.name);
   const std::string title = fmt::format("{} {}", is_open ? "\u25BE" : "\u25B8", section.title);
-  const ImVec2 at = ImGui::GetCursorScreenPos(), size{std::max(1.0F, ImGui::GetContentRegionAvail().x), ui.em(1.4F)};
-  const bool is_clicked = ImGui::InvisibleButton(name.c_str(), size);
-  ui.marks.mark_button(name, std::string(section.title));
+  const ImVec2 at = ImGui::GetCursorScreenPos(),
+               size{std::max(1.0F, ImGui::GetContentRegionAvail().x), ui.touchable(ui.em(1.4F))};
+  const bool is_clicked = invisible_button(ui, name, std::string(section.title), size);
   ImDrawList& list = *ImGui::GetWindowDrawList();
   if (ImGui::IsItemHovered()) list.AddRectFilled(at, ImGui::GetItemRectMax(), packed(ui.look.ink.faded(0.06)));
   list.AddLine(at, {at.x + size.x, at.y}, packed(ui.look.hairline));

@@ -1,6 +1,7 @@
 // The selected event in words, with what led to it and what follows.
 #include <fmt/format.h>
 
+#include "viz/shell/controls.hpp"
 #include "viz/shell/panels.hpp"
 
 namespace lockstep::viz {
@@ -41,10 +42,8 @@ class EventPanel final : public Panel {
       ImGui::GetWindowDrawList()->AddRectFilled({start.x - ui.em(0.5F), start.y}, {start.x - ui.em(0.3F), end.y},
                                                 packed(ui.look.accent));
     ImGui::SetCursorScreenPos(start);
-    if (ImGui::InvisibleButton("go", {std::max(1.0F, wide), std::max(1.0F, end.y - start.y)}))
-      ui.ask("select.fact", std::to_string(index));
-    ui.mark(
-        fmt::format("events/{}", static_cast<std::ptrdiff_t>(index) - static_cast<std::ptrdiff_t>(model.cursor.fact)));
+    const std::string name = fmt::format("events/{}", static_cast<std::ptrdiff_t>(index) - static_cast<std::ptrdiff_t>(model.cursor.fact));
+    if (invisible_button(ui, name, model.recording->narrator.phrase(index), {wide, end.y - start.y})) ui.ask("select.fact", std::to_string(index));
     compat::extend_content_to(end);
     ImGui::PopID();
   }

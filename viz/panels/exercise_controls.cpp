@@ -112,10 +112,11 @@ void draw_text_field(const ExerciseControl& control, const Json& scenario, Ui& u
   if (control.is_long) shown.copy(text.data(), text.size() - 1);  // to be edited rather than replaced
   if (control.is_long) ui.quiet(control.label + ", as in a scenario file");
   ImGui::SetNextItemWidth(control.is_long ? -1 : ui.em(6));
+  ui.focus().begin_field("lab/" + control.name);
   if (ImGui::InputTextWithHint(("##" + control.name).c_str(), shown.empty() ? "not set" : shown.c_str(), text.data(),
                                text.size(), ImGuiInputTextFlags_EnterReturnsTrue))
     ui.ask("lab.set", control.pointer + '=' + text.data());
-  ui.mark("lab/" + control.name);
+  ui.marks.mark_field("lab/" + control.name, control.label);
   explain_item(ui, "Type a new value and press Enter");
   if (control.is_long) return;
   ImGui::SameLine();

@@ -1,4 +1,4 @@
-// The menu of a right click on the timeline: what could go wrong here.
+// The menu of a right click on a lane, a box of the stage or a client's code: what could go wrong here.
 #include <fmt/format.h>
 
 #include <sstream>
@@ -8,6 +8,7 @@
 #include "viz/lab/hand.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
+#include "viz/shell/menu.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -18,13 +19,13 @@ class HandPanel final : public Panel {
   std::string_view name() const override { return "hand"; }
   std::string_view title() const override { return "Fault menu"; }
   Dock dock() const override { return Dock::over; }
-  bool is_visible(const Model& model) const override { return is_open_ && model.has_run(); }
+  bool is_visible(const Model& model) const override { return model.menu == "faults" && model.has_run(); }
 
   void add_actions(ActionList& list) override {
     list.add({"hand.open",
               "Inject a fault here",
               {"Shift+M"},
-              "right click on the timeline",
+              "right click on a lane, a box or a client's code",
               [this](Model& model, const std::string& argument) { open(model, argument); },
               "[TIME WHO [EVENT]]"});
     list.add({"fault.delay",
@@ -33,32 +34,21 @@ class HandPanel final : public Panel {
               "drag an arrow's head",
               [this](Model& model, const std::string& argument) { delay(model, argument); },
               "EVENT DURATION"});
-    list.add({"hand.close", "Close the menu", {}, "", [this](Model&, const std::string&) { is_open_ = false; }, ""});
+    list.add({"hand.close", "Close the menu", {}, "", [](Model& model, const std::string&) { model.menu.clear(); }, ""});
+    list.add_unlisted({.name = "fault.choose", .title = "Choose the process for a fault at the cursor", .run = [this](Model& model, const std::string& tool) {
+                         if (!lab_->has_scenario() || tool.empty()) return;
+                         tool_ = tool;
+                         model.menu = "faults";
+                       }, .argument_hint = "KIND"});
   }
 
   void draw(const Model& model, Ui& ui) override {
-    const ImVec2 display = ImGui::GetIO().DisplaySize;
-    if (just_opened_) {
-      position_ = ImGui::GetIO().MousePos;
-      if (position_.x < 0 || position_.y < 0 || position_.x > display.x || position_.y > display.y)
-        position_ = {display.x * 0.35F, display.y * 0.35F};
-    }
-    ImGui::SetNextWindowPos({std::max(0.0F, std::min(position_.x, display.x - ui.em(19))),
-                             std::max(0.0F, std::min(position_.y, display.y - ui.em(28)))});
-    ImGui::SetNextWindowSize({ui.em(18), 0});
-    ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 1);
-    ImGui::PushStyleColor(ImGuiCol_WindowBg, vec(ui.look.raised));
-    ImGui::Begin("##hand", nullptr,
-                 ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
-                     ImGuiWindowFlags_AlwaysAutoResize | ImGuiWindowFlags_NoNav);
-    draw_items(model, ui);
-    // A click elsewhere closes it.
-    const bool outside = !ImGui::IsWindowHovered(ImGuiHoveredFlags_AllowWhenBlockedByActiveItem);
-    if (!just_opened_ && outside && (ImGui::IsMouseClicked(0) || ImGui::IsMouseClicked(1))) ui.ask("hand.close");
-    just_opened_ = false;
-    ImGui::End();
-    ImGui::PopStyleColor();
-    ImGui::PopStyleVar();
+    PopupMenu menu(ui, ui.em(19));
+    if (tool_.empty()) return draw_items(model, ui, menu);
+    ui.words(fmt::format("Which process, at {}?", words_of(model.cursor.at)), Face::strong, ui.look.ink);
+    for (const ProcessInfo& process : model.trace().processes())
+      if (menu.item("hand/process/" + process.name, process.name))
+        ui.ask("fault.place", fmt::format("{} {} {}", tool_, process.name, model.cursor.at.ns()));
   }
 
  private:
@@ -81,7 +71,7 @@ class HandPanel final : public Panel {
   }
 
   void open(Model& model, const std::string& argument) {
-    if (!model.has_run()) return;
+    if (!model.has_run() || model.is_read_only()) return;
     std::istringstream in(argument);
     std::string time, who, fact;
     in >> time >> who >> fact;
@@ -105,8 +95,8 @@ class HandPanel final : public Panel {
       model.notice = "choose a lane or an event first";
       return;
     }
-    is_open_ = true;
-    just_opened_ = true;
+    tool_.clear();
+    model.menu = "faults";
   }
 
   /// The sending of the message that a fact is about.
@@ -127,36 +117,30 @@ class HandPanel final : public Panel {
     }
   }
 
-  void item(Ui& ui, const std::string& name, const std::string& label, std::string_view action, std::string argument) {
-    ImGui::PushStyleColor(ImGuiCol_Button, vec(ui.look.raised));
-    ImGui::PushStyleVar(ImGuiStyleVar_ButtonTextAlign, {0, 0.5F});
-    const std::string id = label + "##" + name;
-    if (ImGui::Button(id.c_str(), {ImGui::GetContentRegionAvail().x, 0})) {
-      ui.ask(action, std::move(argument));
-      ui.ask("hand.close");
-    }
-    ImGui::PopStyleVar();
-    ImGui::PopStyleColor();
-    ui.mark("hand/" + name);
-  }
-
-  void draw_items(const Model& model, Ui& ui) {
+  void draw_items(const Model& model, Ui& ui, PopupMenu& menu) {
+    const auto item = [&](const std::string& name, const std::string& label, std::string_view action, std::string argument) {
+      if (menu.item("hand/" + name, label)) ui.ask(action, std::move(argument));
+    };
     const std::string time = fmt::format("{}ns", at_.ns());
     const Duration ttl = model.recording->scenario.algorithm.ttl;
     if (!who_.empty()) {
       ui.words(fmt::format("{} at {}", who_, words_of(at_)), Face::strong, ui.look.ink);
       const std::string place = who_ + ' ' + time;
       const std::string longer = fmt::format("{}ns", (ttl + ttl / 2).count());
-      item(ui, "pause-1s", "Pause for 1 s", "fault.pause", place + " 1s");
-      item(ui, "pause-ttl", fmt::format("Pause for {} (1.5 x TTL)", words_of(ttl + ttl / 2)), "fault.pause",
+      if (std::any_of(model.fault_bars.begin(), model.fault_bars.end(), [this](const FaultBar& bar) {
+            return bar.process == who_ && !bar.is_instant && TrueTime(bar.begin) <= at_ && (!bar.length || at_ < TrueTime(bar.begin + *bar.length));
+          }))
+        item("end", "Resume or restart", "fault.live", fmt::format("end {} {}", time, who_));
+      item("pause-1s", "Pause for 1 s", "fault.pause", place + " 1s");
+      item("pause-ttl", fmt::format("Pause for {} (1.5 x TTL)", words_of(ttl + ttl / 2)), "fault.pause",
            place + ' ' + longer);
-      item(ui, "crash", "Crash", "fault.crash", place);
-      item(ui, "crash-restart", "Crash, restart empty after 1 s", "fault.crash", place + " 1s");
-      item(ui, "step-forward", fmt::format("Wall clock jumps forward by {}", words_of(ttl)), "fault.step-clock",
+      item("crash", "Crash", "fault.crash", place);
+      item("crash-restart", "Crash, restart empty after 1 s", "fault.crash", place + " 1s");
+      item("step-forward", fmt::format("Wall clock jumps forward by {}", words_of(ttl)), "fault.step-clock",
            place + ' ' + fmt::format("{}ns", ttl.count()));
-      item(ui, "step-back", fmt::format("Wall clock jumps back by {}", words_of(ttl)), "fault.step-clock",
+      item("step-back", fmt::format("Wall clock jumps back by {}", words_of(ttl)), "fault.step-clock",
            place + ' ' + fmt::format("-{}ns", ttl.count()));
-      item(ui, "cut", fmt::format("Partition from all others for {}", words_of(ttl)), "fault.cut",
+      item("cut", fmt::format("Partition from all others for {}", words_of(ttl)), "fault.cut",
            place + ' ' + fmt::format("{}ns", ttl.count()));
     }
     if (message_ != SIZE_MAX && run_.lock() == model.recording) {
@@ -164,11 +148,11 @@ class HandPanel final : public Panel {
       ui.words(fmt::format("Message {} \u2192 {}, {}", model.trace().name_of(sent.process),
                            model.trace().name_of(sent.peer), name_of(sent.operation)),
                Face::strong, ui.look.ink);
-      item(ui, "drop", model.recording->scenario.network.datagrams ? "Drop it" : "Drop its packet; TCP sends it again",
+      item("drop", model.recording->scenario.network.datagrams ? "Drop it" : "Drop its packet; TCP sends it again",
            "fault.drop", std::to_string(message_));
-      item(ui, "later-10", "Delay it 10x", "fault.later", fmt::format("{} 10", message_));
-      item(ui, "later-1000", "Delay it 1000x", "fault.later", fmt::format("{} 1000", message_));
-      item(ui, "later-ttl", fmt::format("Delay it by {} (the TTL)", words_of(ttl)), "fault.delay",
+      item("later-10", "Delay it 10x", "fault.later", fmt::format("{} 10", message_));
+      item("later-1000", "Delay it 1000x", "fault.later", fmt::format("{} 1000", message_));
+      item("later-ttl", fmt::format("Delay it by {} (the TTL)", words_of(ttl)), "fault.delay",
            fmt::format("{} {}ns", message_, ttl.count()));
       ui.quiet("Drag its head for any other delay.");
     }
@@ -176,12 +160,11 @@ class HandPanel final : public Panel {
   }
 
   LabDeskPtr lab_;
-  bool is_open_ = false, just_opened_ = false;
+  std::string tool_;  // of the editor, which asks for a process; empty: the process is known
   TrueTime at_{};
   std::string who_;
   std::size_t message_ = SIZE_MAX;
   RecordingPtr::weak_type run_;  // in which `message_` is an event
-  ImVec2 position_{0, 0};
 };
 
 }  // namespace

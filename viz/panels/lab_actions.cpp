@@ -152,17 +152,6 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             "",
             [lab](Model&, const std::string&) { lab->search_violation(); },
             ""});
-  list.add({"lab.odds",
-            "Estimate the violation probability",
-            {},
-            "",
-            [lab](Model& model, const std::string& argument) {
-              if (argument.empty() || argument == "on" || argument == "off")
-                lab->show_odds(argument.empty() ? !lab->wants_odds() : argument == "on");
-              else
-                model.notice = fmt::format("expected on or off, found \"{}\"", argument);
-            },
-            "[on|off]"});
   list.add({"lab.goal",
             "Show or hide what the exercise grades",
             {},

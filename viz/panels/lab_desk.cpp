@@ -53,7 +53,6 @@ void LabDesk::begin(Model& model) {
   parameters_.clear();
   changes_ = 0;
   reviewer_.cancel();
-  show_odds(false);
 }
 
 void LabDesk::stop(Model& model) {
@@ -79,8 +78,6 @@ void LabDesk::stop(Model& model) {
 void LabDesk::refresh(const Model& model) {
   parameters_ = parameters_of(branches_.json(), model.whole_run()->scenario, branches_.root());
   changes_ = changes_between(branches_.root(), branches_.json());
-  odds_.reset();
-  if (wants_odds_) start_odds();
   reviewer_.cancel();
   if (changes_ > 0) reviewer_.start(branches_.json(), model.whole_run());
 }
@@ -118,8 +115,6 @@ void LabDesk::pump(Model& model) {
   }
   reviewer_.pump();
   if (wants_counterexample_ && reviewer_.review()) show_counterexample();
-  if (auto odds = odds_worker_.take()) odds_ = std::move(odds);
-  model.odds = wants_odds_ && odds_ ? odds_->in_short() : "";
   if (std::optional<Json> found = diagnosis_.pump()) {
     edit(std::move(*found), counterexample_label);
     explain_failure();
@@ -333,25 +328,6 @@ void LabDesk::search_violation() {
         *read.scenario, from, most, [&desk] { return desk.is_outdated(); },
         [&desk](SeedSearch search) { desk.publish(search); });
   });
-}
-
-void LabDesk::start_odds() {
-  if (branches_.is_empty()) return;
-  constexpr std::uint64_t most = 2'000;
-  odds_worker_.order([json = branches_.json(), file = file_](auto& desk) {
-    estimate(
-        json, file, directory_of(file), most, [&desk] { return desk.is_outdated(); },
-        [&desk](Odds odds) { desk.publish(std::move(odds)); });
-  });
-}
-
-void LabDesk::show_odds(bool on) {
-  wants_odds_ = on;
-  odds_.reset();
-  if (on)
-    start_odds();
-  else
-    odds_worker_.cancel();
 }
 
 std::vector<Parameter> LabDesk::sliders() const {

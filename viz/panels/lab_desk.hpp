@@ -1,4 +1,4 @@
-// The laboratory's state: the versions of the scenario, the run of the current one in the background, seeds, odds. What
+// The laboratory's state: the versions of the scenario, the run of the current one in the background, and seeds. What
 // the lab's panels show, and what its actions change.
 #pragma once
 
@@ -12,7 +12,7 @@
 #include "viz/lab/branches.hpp"
 #include "viz/lab/diagnosis.hpp"
 #include "viz/lab/latest.hpp"
-#include "viz/lab/many_runs.hpp"
+#include "viz/lab/seed_search.hpp"
 #include "viz/lab/parameters.hpp"
 #include "viz/lab/review.hpp"
 #include "viz/lab/view_file.hpp"
@@ -27,7 +27,7 @@ class LabDesk {
   /// Takes over what is finished; between two frames.
   void pump(Model& model);
   bool is_busy() const {
-    return runner_.is_pending() || seeds_.is_pending() || odds_worker_.is_pending() || diagnosis_.is_busy() ||
+    return runner_.is_pending() || seeds_.is_pending() || diagnosis_.is_busy() ||
            reviewer_.is_busy() || wants_counterexample_;
   }
   bool is_running() const { return runner_.is_busy(); }
@@ -53,8 +53,6 @@ class LabDesk {
   bool has_counterexample() const;
   /// The run on the screen is one that a search has found.
   bool shows_counterexample() const { return shown_branch_ != 0 && counterexample_branch() == shown_branch_; }
-  const std::optional<Odds>& odds() const { return odds_; }
-  bool wants_odds() const { return wants_odds_; }
   const std::optional<SeedSearch>& seed_search() const { return search_; }
   const Diagnosis& diagnosis() const { return diagnosis_; }
   /// With the ranges that the editor gives them.
@@ -87,7 +85,6 @@ class LabDesk {
   void set_seed(std::uint64_t seed);
   std::uint64_t seed() const;
   void search_violation();
-  void show_odds(bool on);
   void show_goal(bool on);
   /// In an exercise that lets the lock be changed, this changes nothing that it forbids.
   void choose_lock(Model& model, const std::string& name);
@@ -124,7 +121,6 @@ class LabDesk {
   void show_version(const Json& json);
   void refresh(const Model& model);
   void tell_editing(Model& model);
-  void start_odds();
   void stop(Model& model);
 
   RecordingPtr shown_;  // the model's, as far as this desk knows
@@ -142,8 +138,6 @@ class LabDesk {
   std::size_t changes_ = 0;
   std::size_t shown_branch_ = 0;  // whose run is on the screen
   std::uint64_t stop_requests_seen_ = 0;
-  bool wants_odds_ = false;
-  std::optional<Odds> odds_;
   std::optional<SeedSearch> search_;
   bool shows_goal_ = false, wants_counterexample_ = false;
   std::string notice_;
@@ -154,7 +148,6 @@ class LabDesk {
   std::shared_ptr<Meter> meter_;
   Latest<Ran> runner_;
   Latest<SeedSearch> seeds_;
-  Latest<Odds> odds_worker_;
   Reviewer reviewer_;
   Diagnosis diagnosis_;
 };

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "sim/report/plain_numbers.hpp"
 #include "viz/shell/controls.hpp"
 
 namespace lockstep::viz {
@@ -52,55 +51,15 @@ void draw_thresholds(const LabDesk& lab, const Explanation& explanation, Paramet
 void draw_diagnosis_buttons(const LabDesk& lab, bool has_violation, Ui& ui) {
   const auto offer = [&](const std::string& name, const std::string& label, std::string_view hint) {
     if (button(ui, "lab/" + name, label, true, hint)) ui.ask("lab." + name);
-    ImGui::SameLine();
   };
   if (lab.diagnosis().is_busy()) {
     offer("cancel", "Cancel", "Esc");
   } else if (has_violation) {
     offer("explain", "Explain", "Mark thresholds on the sliders, and try remedies");
+    ImGui::SameLine();
     offer("shrink", "Shrink", "Remove everything that the cause does not need");
   } else {
     offer("find-failure", "Find a failure", "Search for the fewest faults that break this lock");
-  }
-  if (chip(ui, "lab/odds", "Many runs", lab.wants_odds(), "Run many seeds to estimate the violation probability"))
-    ui.ask("lab.odds");
-}
-
-void draw_odds(const LabDesk& lab, Ui& ui) {
-  if (!lab.wants_odds()) return;
-  const auto& odds = lab.odds();
-  if (!odds) return ui.quiet("running\u2026");
-  // The estimate as a bar with its interval.
-  const ImVec2 start = ImGui::GetCursorScreenPos();
-  const float wide = std::max(ui.em(4), ImGui::GetContentRegionAvail().x - ui.em(0.5F));
-  const float high = ui.em(0.7F);
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  const auto x = [&](double share) { return start.x + static_cast<float>(std::clamp(share, 0.0, 1.0)) * wide; };
-  const Interval interval = odds->interval[check_count];
-  list.AddRectFilled(start, {start.x + wide, start.y + high}, packed(mixed(ui.look.panel, ui.look.ink, 0.12)),
-                     ui.em(0.15F));
-  list.AddRectFilled({x(interval.low), start.y}, {std::max(x(interval.high), x(interval.low) + 1), start.y + high},
-                     packed(ui.look.danger.faded(0.35)), ui.em(0.1F));
-  list.AddRectFilled({x(odds->share(check_count)) - ui.em(0.08F), start.y - ui.em(0.1F)},
-                     {x(odds->share(check_count)) + ui.em(0.08F), start.y + high + ui.em(0.1F)},
-                     packed(ui.look.danger));
-  ImGui::InvisibleButton("bar", {wide, high + ui.em(0.2F)});
-  ui.mark("lab/odds-bar");
-  explain_item(ui, "The share of runs with a violation, and its 95 % confidence interval.");
-  ui.words("fails in " + odds->words(check_count), Face::small, ui.look.ink);
-  ui.mark("lab/odds-words");
-  for (std::size_t check = 0; check < check_count; ++check) {
-    if (odds->hits[check] == 0) continue;
-    std::string name(lockstep::name_of(static_cast<Check>(check)));
-    std::replace(name.begin(), name.end(), '_', ' ');
-    ui.quiet(fmt::format("{}: {}", name, percent(odds->share(check))));
-  }
-  for (std::size_t i = 0; i < odds->examples.size() && i < 3; ++i) {
-    if (i == 0) ui.quiet("Failing runs:");
-    ImGui::SameLine();
-    const std::string label = fmt::format("{}", i + 1);
-    if (button(ui, fmt::format("lab/example/{}", i), label, true, fmt::format("seed {}", odds->examples[i])))
-      ui.ask("lab.seed", std::to_string(odds->examples[i]));
   }
 }
 

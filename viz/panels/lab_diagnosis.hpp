@@ -1,4 +1,4 @@
-// The part of the editor that runs many seeds, and finds, explains and shrinks a failure.
+// The part of the editor that finds, explains and shrinks a failure.
 #pragma once
 
 #include "viz/panels/parameter_controls.hpp"
@@ -6,7 +6,6 @@
 namespace lockstep::viz {
 
 void draw_diagnosis_buttons(const LabDesk& lab, bool has_violation, Ui& ui);
-void draw_odds(const LabDesk& lab, Ui& ui);
 /// With the sliders that have a threshold.
 void draw_diagnosis(const LabDesk& lab, ParameterControls& controls, Ui& ui);
 

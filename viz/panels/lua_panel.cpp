@@ -120,11 +120,13 @@ class LuaPanel final : public Panel {
     buffer_ = lock_.text;
     ImGui::SetCursorScreenPos({start.x + gutter, start.y});
     ImGui::PushStyleColor(ImGuiCol_FrameBg, vec(ui.look.ink.faded(0.05)));
+    ui.focus().begin_field("lua/script");
     const bool is_changed = ImGui::InputTextMultiline(
         "##script", buffer_.data(), buffer_.capacity() + 1, {-1, std::max(room.y, top_of(lines + 2) + pad)},
         ImGuiInputTextFlags_AllowTabInput | ImGuiInputTextFlags_CallbackResize | ImGuiInputTextFlags_CallbackAlways,
         on_input, this);
     ImGui::PopStyleColor();
+    ui.focus().end_field("lua/script", "Edit the script; Esc ends that", TabStop::Kind::editor);
     is_typing_ = ImGui::IsItemActive();
     if (is_changed && !compat::is_pressed(Key::escape, false)) {  // Esc would take back all that was typed
       lock_.text = buffer_;

@@ -62,6 +62,13 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
     field_ = Field{parameter.name};
     value_text(parameter, shown).copy(field_->text.data(), field_->text.size() - 1);
   }
+  // Values are rounded, so the next one may be several hundredths of the slider away.
+  for (int hundredths = 1; slid.step != 0 && hundredths <= 100; ++hundredths) {
+    const double value = value_at(parameter, std::clamp(slid.position + slid.step * hundredths / 100.0, 0.0, 1.0));
+    if ((value - shown) * slid.step <= 0 || change(value) == change(shown)) continue;
+    ui.ask("lab.set", change(value));
+    break;
+  }
   if (slid.changed) {
     const double value = value_at(parameter, slid.position);
     const std::string next = change(value), before = change(shown);
@@ -81,7 +88,7 @@ void ParameterControls::draw_field(const Parameter& parameter, Ui& ui) {
   const bool is_entered =
       ImGui::InputText((parameter.label + "##field").c_str(), field_->text.data(), field_->text.size(),
                        ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
-  ui.mark("lab/" + parameter.name + "/field");
+  ui.marks.mark_field("lab/" + parameter.name + "/field", parameter.label);
   if (std::string typed = field_->text.data(); is_entered && !typed.empty()) {
     // A bare number keeps the unit that was shown.
     constexpr const char* numerals = "0123456789.- ";

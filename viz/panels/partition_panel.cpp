@@ -42,6 +42,7 @@ class PartitionPanel final : public Panel {
                      ImGuiWindowFlags_AlwaysAutoResize | ImGuiWindowFlags_NoNav);
     ImGui::PopStyleColor();
     ImGui::PopStyleVar();
+    ui.focus().begin_dialog();
     ui.words("No message passes between A and B", Face::strong, ui.look.ink);
     draw_group(model, 0, ui);
     draw_group(model, 1, ui);

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/report/picture/range_stats.hpp"
+#include "viz/shell/controls.hpp"
 #include "viz/shell/panels.hpp"
 
 namespace lockstep::viz {
@@ -32,8 +33,7 @@ class RangePanel final : public Panel {
                          exports::seconds(end_.ns(), 6)),
              Face::strong, ui.look.ink);
     ui.mark("range/length");
-    if (ImGui::Button("close")) ui.ask("range.clear");
-    ui.mark("range/close");
+    if (button(ui, "range/close", "Close")) ui.ask("range.clear");
     const auto part = [&](Duration of) {
       return length > Duration(0) ? fmt::format("{} ({:.1f} %)", exports::short_length(of),
                                                 100 * static_cast<double>(of.count()) /

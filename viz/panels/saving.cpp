@@ -73,7 +73,7 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab, bool is
   view.own_time = model.own_time;
   view.hides_panels = !model.shows_panels;
   view.scroll = model.scroll;
-  view.is_presented = model.is_presenting;
+  view.is_presented = model.is_presenting || model.is_scheduling();  // Lockstep 0.7 steps by hand only with both
   view.is_by_hand = model.is_scheduling();
   if (model.range) view.range = {model.range->begin.ns(), model.range->end.ns()};
   for (std::size_t i = 0; i < view.bookmarks.size(); ++i)
@@ -136,9 +136,11 @@ void apply_view(Model& model, const ViewFile& view) {
     model.view.keep_inside(model.axis);
   }
   model.own_time = view.own_time;
-  model.is_presenting = model.is_presenting || view.is_presented;
-  model.steps_by_hand = model.steps_by_hand || view.is_by_hand;
-  model.shows_panels = !view.hides_panels;
+  if (view.is_by_hand)
+    model.step_by_hand();
+  else
+    model.is_presenting = model.is_presenting || view.is_presented;
+  model.shows_panels = !view.hides_panels || model.steps_by_hand;
   model.scroll = std::max(0.0F, view.scroll);
   model.range.reset();
   if (view.range && view.range->first < view.range->second)

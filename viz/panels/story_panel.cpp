@@ -129,7 +129,7 @@ class StoryPanel final : public Panel {
       rows_[i].name = fmt::format("story/{}", i);
       const Sentence& sentence = narration.sentences[i];
       RowLook look;
-      look.is_current = i == current;
+      look.is_current = look.is_tab_stop = i == current;
       look.colour = sentence.tone == Tone::danger        ? ui.look.danger_text
                     : current != SIZE_MAX && i > current ? ui.look.quiet
                                                          : ui.look.ink;

@@ -31,7 +31,7 @@ constexpr std::array<Stop, 6> stops = {{
      "The editor has the lock, faults, clients, servers, network and clocks. Each change reruns the same seed and "
      "shows the new verdict."},
     {"timeline/plot", "Inject a fault",
-     "Right-click a lane or a message to inject a fault, or press Present and click on the stage. "
+     "Right-click a lane or a message to inject a fault, or show the Stage and click a box. "
      "Ctrl+P searches all actions and scenarios, and F1 lists the keys. Course has lessons for beginners."},
 }};
 
@@ -64,8 +64,7 @@ class TourPanel final : public Panel {
   Dock dock() const override { return Dock::over; }
   bool is_visible(const Model& model) const override {
     // Its frame is drawn over everything, and it would take the Enter and Esc that are meant for a dialog.
-    return at_ < stops.size() && model.has_run() && !model.question && !model.palette_is_open && !model.help_is_open &&
-           !model.shows_recent_work && model.failed_write.reason.empty();
+    return at_ < stops.size() && model.has_run() && !model.question && !model.has_dialog() && model.failed_write.reason.empty();
   }
 
   void add_actions(ActionList& list) override {
@@ -76,7 +75,7 @@ class TourPanel final : public Panel {
   }
 
   void draw(const Model&, Ui& ui) override {
-    if (!compat::wants_letters(ImGui::GetIO())) {
+    if (!ui.focus().is_pressing() && !compat::wants_letters(ImGui::GetIO())) {
       if (compat::is_pressed(Key::enter, false)) ui.ask("tour.next");
       if (compat::is_pressed(Key::escape, false)) ui.ask("tour.skip");
     }

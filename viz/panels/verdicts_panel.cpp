@@ -48,9 +48,8 @@ class VerdictsPanel final : public Panel {
     const ImVec2 end = ImGui::GetCursorScreenPos();
     const float wide = ImGui::GetContentRegionAvail().x;
     ImGui::SetCursorScreenPos(start);
-    if (ImGui::InvisibleButton("go", {std::max(1.0F, wide), std::max(1.0F, end.y - start.y)}))
+    if (invisible_button(ui, fmt::format("verdicts/{}", number), plain_words(model, violation), {wide, end.y - start.y}))
       ui.ask("select.fact", std::to_string(violation.fact));
-    ui.mark(fmt::format("verdicts/{}", number));
     if (ImGui::IsItemHovered())
       ImGui::GetWindowDrawList()->AddRectFilled({start.x - ui.em(0.4F), start.y}, {start.x + wide, end.y - ui.em(0.2F)},
                                                 packed(ui.look.ink.faded(0.06)), ui.em(0.25F));

@@ -12,7 +12,7 @@ void draw_fixes(const PuzzleState& state, Ui& ui) {
   for (std::size_t i = 0; i < fixes.size(); ++i) {
     const std::string label = (state.fix == &fixes[i] ? "\u25CF " : "\u25CB ") + fixes[i].label;
     const float room = std::max(ImGui::GetContentRegionAvail().x - ui.em(1.5F), ui.em(4));
-    if (tapped(ui, fmt::format("puzzle/fix/{}", i + 1), wrapped(label, ui.metrics, Face::text, room)))
+    if (button(ui, fmt::format("puzzle/fix/{}", i + 1), wrapped(label, ui.metrics, Face::text, room)))
       ui.ask("puzzle.fix", std::to_string(i + 1));
   }
   if (state.fix == nullptr) return;
@@ -44,7 +44,7 @@ void draw_puzzle(const ScheduleDesk& desk, const Model& model, Ui& ui, bool& sho
                            title_of(run.run.violations[*run.headline].check)),
                Face::text, ui.look.quiet);
     if (model.is_puzzle_solved && (model.has_seen_course || !has_threads) &&
-        tapped(ui, "puzzle/onward", "Next puzzle \u2192"))
+        button(ui, "puzzle/onward", "Next puzzle \u2192"))
       ui.ask("puzzle.next");
     return;
   }
@@ -56,7 +56,7 @@ void draw_puzzle(const ScheduleDesk& desk, const Model& model, Ui& ui, bool& sho
   ui.words(fmt::format("You may {}.", in_a_row(moves)), Face::text, ui.look.quiet);
   if (puzzle.hint.empty()) return;
   beside(ui, "Hint");
-  if (tapped(ui, "puzzle/hint", "Hint")) shows_hint = !shows_hint;
+  if (button(ui, "puzzle/hint", "Hint")) shows_hint = !shows_hint;
   if (shows_hint) ui.words(puzzle.hint, Face::text, ui.look.fault);
 }
 

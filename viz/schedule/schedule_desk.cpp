@@ -54,31 +54,48 @@ Json settings_but_faults(const Scenario& scenario) {
 void ScheduleDesk::add_actions(ActionList& list) {
   list.add({.name = "schedule.toggle",
             .title = "Step by hand: hold and deliver messages, pause clients",
+            .keys = {"Shift+H"},
             .run = [](Model& model, const std::string&) {
               if (!model.has_run() || model.is_read_only()) return;
-              if (model.shows_start()) model.set_cursor(TrueTime());
-              model.start_opening = 0;
-              model.steps_by_hand = !model.is_scheduling();
-              model.present();
+              if (!model.is_scheduling()) return model.step_by_hand();
+              model.steps_by_hand = false;
+              if (model.is_scripted) model.present();  // released scripts go on with the stage
             }});
   using Where = std::function<std::optional<TrueTime>(const schedule::Events&, TrueTime)>;
-  const auto add = [&](const char* name, const char* title, const Where& where) {
-    list.add({.name = name, .title = title, .run = [this, where](Model& model, const std::string&) {
-                if (!model.is_scheduling() || is_busy()) return;
-                follow(model);
-                const TrueTime now = model.cursor.at;
-                model.set_cursor(events_->up_to(now, where(*events_, now).value_or(now)));
-              }});
+  const auto add = [&](const char* name, const char* title, const std::vector<std::string>& keys, const Where& where) {
+    list.add({.name = name,
+              .title = title,
+              .keys = keys,
+              .run =
+                  [this, where](Model& model, const std::string&) {
+                    if (!model.is_scheduling() || is_busy()) return;
+                    follow(model);
+                    const TrueTime now = model.cursor.at;
+                    model.set_cursor(events_->up_to(now, where(*events_, now).value_or(now)));
+                  },
+              .scope = KeyScope::by_hand});
   };
-  add("schedule.next", "By hand: the next event", &schedule::Events::next);
-  add("schedule.previous", "By hand: the previous event", &schedule::Events::previous);
-  add("schedule.skip", "By hand: skip to the next grant, release, expiry or use of the data",
+  add("schedule.next", "By hand: the next event", {"Right", "PageDown", "Down", "Enter", "J"}, &schedule::Events::next);
+  add("schedule.previous", "By hand: the previous event", {"Left", "PageUp", "Up", "Backspace", "K"},
+      &schedule::Events::previous);
+  add("schedule.skip", "By hand: skip to the next grant, release, expiry or use of the data", {"N"},
       &schedule::Events::next_change);
-  add("schedule.advance", "By hand: advance to the next expiry or timeout",
+  add("schedule.advance", "By hand: advance to the next expiry or timeout", {"A"},
       [](auto& events, TrueTime now) { return events.next_deadline(now).value_or(schedule::Sentence{now}).at; });
-  add("schedule.first", "By hand: the start", [](auto&, TrueTime) { return TrueTime(); });
-  add("schedule.last", "By hand: the next violation, or the end",
+  add("schedule.first", "By hand: the start", {"Home"}, [](auto&, TrueTime) { return TrueTime(); });
+  add("schedule.last", "By hand: the next violation, or the end", {"End"},
       [](auto& events, TrueTime) { return events.previous(TrueTime::max()); });
+  const auto add_move = [&](const char* name, const char* title, const char* key, schedule::Move::Kind kind) {
+    list.add({.name = name,
+              .title = title,
+              .keys = {key},
+              .gesture = "click it on the stage",
+              .run = [this, kind](Model& model, const std::string&) { choose_first(model, kind); },
+              .scope = KeyScope::by_hand});
+  };
+  add_move("schedule.hold", "Hold the first message in flight", "H", schedule::Move::Kind::hold);
+  add_move("schedule.deliver", "Deliver the first held message, or else the first in flight", "D",
+           schedule::Move::Kind::deliver);
   list.add({.name = "schedule.restart",
             .title = "By hand: start again without the moves",
             .run = [this](Model& model, const std::string&) {
@@ -103,6 +120,17 @@ void ScheduleDesk::add_actions(ActionList& list) {
             "NUMBER"});
 }
 
+void ScheduleDesk::choose_first(Model& model, schedule::Move::Kind kind) {
+  if (!model.is_scheduling() || is_busy()) return;
+  follow(model);
+  for (const bool is_held : {true, false})
+    for (const MessageRow& row : situation_.together)
+      for (const schedule::Move& move : row.moves)
+        if (move.kind == kind && (row.flights.front().state == schedule::Flight::State::held) == is_held)
+          return choose(move);
+  model.notice = fmt::format("No message can be {} now.", kind == schedule::Move::Kind::hold ? "held" : "delivered");
+}
+
 schedule::Moves ScheduleDesk::moves_at(TrueTime at) const {
   return {*run_->recording, at, puzzle_.puzzle ? &puzzle_.puzzle->moves : nullptr};
 }
@@ -120,19 +148,20 @@ void ScheduleDesk::open(Model& model) {
   course::ReadPuzzle read = course::read_puzzle(lab_->file());
   if (read.puzzle == nullptr) return model.fail(std::move(read.problems));
   puzzle_.puzzle = std::move(read.puzzle);
-  model.steps_by_hand = true;
-  model.present();
+  model.step_by_hand();
 }
 
 void ScheduleDesk::pump(Model& model) {
   if (!model.has_run()) return;
   if (opening_ != model.openings) open(model);
+  if (std::exchange(stop_requests_, model.stop_requests) != model.stop_requests) destination_.reset();
   const std::optional<schedule::Move> move = std::exchange(chosen_, std::nullopt);
   if (!model.is_scheduling()) {
     cursors_.clear();
-    return destination_.reset();
+    if (!model.shows(Pane::code)) return destination_.reset();
+  } else {
+    model.is_playing = false;
   }
-  model.is_playing = false;
   if (lab_->is_running()) return;
   if (move && run_->recording == model.recording && lab_->current_run() != nullptr) make(model, *move);
   if (lab_->is_running() || (lab_->current_run() == nullptr && lab_->problems().empty() && destination_)) return;
@@ -149,10 +178,12 @@ void ScheduleDesk::follow(Model& model) {
     follow_puzzle();
   }
   if (const std::optional<TrueTime> at = std::exchange(destination_, std::nullopt)) model.set_cursor(*at);
-  if (model.cursor.at == TrueTime() && (is_new || situation_.at > TrueTime()) && events_->sentences({}, 1).empty())
+  if (model.is_scheduling() && model.cursor.at == TrueTime() && (is_new || situation_.at > TrueTime()) &&
+      events_->sentences({}, 1).empty())
     model.set_cursor(events_->next({}).value_or(TrueTime()));
   if (lab_->current_run() != nullptr) cursors_[version] = model.cursor.at;
   if (is_new || situation_.at != model.cursor.at) describe(model.cursor.at);
+  if (!model.is_scheduling()) return;
   if (puzzle_.puzzle && puzzle_.fix == nullptr && puzzle_.reached && *puzzle_.reached <= situation_.at) {
     puzzle_.won = run_->recording;
     if (lab_->current_run() != nullptr) winning_version_ = version;

@@ -56,7 +56,7 @@ class ScheduleDesk {
   void choose(const schedule::Move& move) { chosen_ = move; }
   bool is_busy() const { return chosen_ || destination_; }
 
-  /// Null until the mode has been entered.
+  /// Null until the tab or the code pane has been opened.
   const stage::Walkthrough* run() const { return run_.get(); }
   const Situation& situation() const { return situation_; }
   const PuzzleState& puzzle() const { return puzzle_; }
@@ -64,6 +64,7 @@ class ScheduleDesk {
  private:
   stage::Scope scope() const { return {*run_->recording, run_->log, run_->cast, stage::Telling::full}; }
   schedule::Moves moves_at(TrueTime at) const;
+  void choose_first(Model& model, schedule::Move::Kind kind);
   void open(Model& model);
   void follow(Model& model);
   void follow_puzzle();
@@ -73,7 +74,7 @@ class ScheduleDesk {
   void go_on(Model& model, Json version, std::string label, TrueTime at);
 
   std::shared_ptr<LabDesk> lab_;
-  std::uint64_t opening_ = 0;
+  std::uint64_t opening_ = 0, stop_requests_ = 0;
   std::size_t winning_version_ = 0;
   std::unique_ptr<const stage::Walkthrough> run_;
   std::unique_ptr<const schedule::Events> events_;

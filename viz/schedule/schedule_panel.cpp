@@ -1,11 +1,21 @@
-// Stepping by hand. The app draws this panel in place of the presenter's screen.
+// The tab "Step by hand": the task, the messages in flight and what has happened. Also the code pane's layout.
+#include <fmt/ranges.h>
+
+#include <set>
+#include <sstream>
+
 #include "sim/analysis/index/wording.hpp"
 #include "sim/kernel/ascii.hpp"
 #include "sim/kernel/phrases.hpp"
+#include "sim/teach/stage/pen.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/schedule/schedule_parts.hpp"
+#include "viz/shell/by_hand_panel.hpp"
 #include "viz/shell/column.hpp"
 #include "viz/shell/controls.hpp"
+#include "viz/shell/draw_sheet.hpp"
+#include "viz/shell/fault_handles.hpp"
+#include "viz/shell/menu.hpp"
 #include "viz/story/doubts.hpp"
 
 namespace lockstep::viz {
@@ -36,13 +46,49 @@ void scroll_by_drag(const Ui& ui) {
     ImGui::SetScrollY(ImGui::GetScrollY() - io.MouseDelta.y);
 }
 
-class SchedulePanel final : public Panel {
+/// For a column that may have no control to take the focus.
+void scroll_by_keys(Ui& ui, const std::string& name) {
+  const float most = ImGui::GetScrollMaxY(), at = ImGui::GetScrollY();
+  if (most <= 0) return;
+  const ImVec2 corner = ImGui::GetWindowPos(), size = ImGui::GetWindowSize();
+  const KeyInput keys =
+      ui.focus().add({.name = name,
+                      .label = "Scroll the code",
+                      .area = Area{corner.x, corner.y, corner.x + size.x - ui.em(0.6F), corner.y + size.y}.grown(-2),
+                      .kind = TabStop::Kind::slider,
+                      .position = static_cast<double>(at / most)});
+  if (keys.step != 0) ImGui::SetScrollY(at + static_cast<float>(keys.step) * ui.em(4));
+}
+
+/// Keeps the words that are drawn until the end of the scope.
+class Transcript {
+ public:
+  Transcript(Ui& ui, std::string& text) : ui_(ui) {
+    text.clear();
+    ui.transcript = &text;
+  }
+  ~Transcript() { ui_.transcript = nullptr; }
+  Transcript(const Transcript&) = delete;
+  Transcript& operator=(const Transcript&) = delete;
+
+ private:
+  Ui& ui_;
+};
+
+std::string text_of_listing(const schedule::Listing& listing) {
+  std::string text;
+  for (int number = 1; const std::string& line : listing.lines)
+    text += line + (number++ == listing.current ? "  (current line)\n" : "\n");
+  return text;
+}
+
+class SchedulePanel final : public ByHandPanel {
  public:
   explicit SchedulePanel(std::shared_ptr<LabDesk> lab) : desk_(std::move(lab)) {}
-  std::string_view name() const override { return "schedule"; }
-  std::string_view title() const override { return "By hand"; }
-  Dock dock() const override { return Dock::over; }
-  bool is_visible(const Model&) const override { return false; }
+  std::string_view name() const override { return by_hand_tab; }
+  std::string_view title() const override { return "Step by hand"; }
+  Dock dock() const override { return Dock::side; }
+  bool tells_end() const override { return true; }
   void add_actions(ActionList& list) override { desk_.add_actions(list); }
   bool is_busy() const override { return desk_.is_busy(); }
 
@@ -53,59 +99,127 @@ class SchedulePanel final : public Panel {
     scrolls_to_top_ = before.puzzle != desk_.puzzle().puzzle || before.won != desk_.puzzle().won;
   }
 
+  /// A fault by hand is a move at the cursor, so the menu of faults has those.
+  bool takes_over(Model& model, std::string_view action, const std::string& argument) override {
+    if (action != "hand.open") return false;
+    std::string time, name;
+    std::istringstream(argument) >> time >> name;
+    menu_of_ = name == "-" ? "" : name;
+    model.menu = "moves";
+    return true;
+  }
+
   void draw(const Model& model, Ui& ui) override {
     if (desk_.run() == nullptr) return;
-    const ImVec2 at = ImGui::GetCursorScreenPos(), room = ImGui::GetContentRegionAvail();
-    const Area page = Area{at.x, at.y, at.x + room.x, at.y + room.y}.grown(-ui.em(0.5F));
-    page.width() < ui.em(55) || page.height() < ui.em(30) ? draw_narrow(model, ui, page) : draw_wide(model, ui, page);
-  }
-
- private:
-  void draw_narrow(const Model& model, Ui& ui, const Area& page) {
-    const Column column("by-hand", page);
     draw_task(model, ui);
-    const bool is_crowded = desk_.run()->cast.boxes.size() > 4;
-    stage_.draw(desk_, ui, std::max(ui.em(18), page.height() * (is_crowded ? 0.48F : 0.38F)));
-    draw_sentences(model, ui, false);
-    draw_messages(ui);
-    draw_deadline(ui);
-    const std::vector<schedule::ClientCode>& all = desk_.situation().code;
-    for (const schedule::ClientCode& code : all) draw_client_code(desk_, ui, code, 1);
-    if (all.empty() || all.front().lua.lines.empty()) return;
-    ui.heading("The lock");
-    draw_listing(ui, {all.front().lua.lines}, SIZE_MAX, ui.look.ink);
-  }
-
-  void draw_wide(const Model& model, Ui& ui, const Area& page) {
-    const std::vector<schedule::ClientCode>& all = desk_.situation().code;
-    std::size_t lines = 3;
-    for (const schedule::ClientCode& code : all) lines = std::max(lines, schedule::lines_for(code));
-    const float side = page.right - std::max(ui.em(24), page.width() * 0.29F);
-    const float wide = (side - page.left) / static_cast<float>(std::max<std::size_t>(all.size(), 1));
-    const float line = code_line_height(ui, wide - ui.em(1));
-    const float high = std::min(page.height() * 0.42F, static_cast<float>(lines) * line + ui.em(3.5F));
-    {
-      const Column column("stage", {page.left, page.top, side - ui.em(1), page.bottom - high});
-      stage_.draw(desk_, ui, ImGui::GetContentRegionAvail().y - ui.em(0.5F));
-    }
-    for (std::size_t i = 0; i < all.size(); ++i) {
-      const float left = page.left + static_cast<float>(i) * wide;
-      const Column column(fmt::format("code {}", i).c_str(),
-                          {left, page.bottom - high, left + wide - ui.em(1), page.bottom});
-      draw_client_code(desk_, ui, all[i], static_cast<std::size_t>(std::max(2.0F, (high - ui.em(4)) / line)));
-    }
-    const Column column("messages", {side, page.top, page.right, page.bottom});
-    draw_task(model, ui);
-    ui.heading("Next expiry or timeout");
-    draw_deadline(ui);
     ui.heading("In flight");
-    draw_messages(ui);
+    draw_pending(ui);
     ui.heading("What has happened");
     draw_sentences(model, ui, true);
   }
 
+  void draw_page(const Model& model, Ui& ui, const std::function<void()>& draw_pane) override {
+    if (desk_.run() == nullptr) return;
+    draw_task(model, ui);
+    draw_pane();
+    draw_sentences(model, ui, false);
+    draw_pending(ui);
+    if (model.shows(Pane::code)) return;
+    for (const schedule::ClientCode& code : desk_.situation().code) draw_client_code(desk_, ui, code, 1);
+  }
+
+  void draw_stage(const Model& model, Ui& ui, const Area& area) override {
+    if (desk_.run() == nullptr) return;
+    Area stage = area.grown(model.is_small ? 0 : -ui.em(0.4F));
+    if (model.is_presenting) {
+      const Area words{stage.left, stage.bottom - stage.height() / 7, stage.right, stage.bottom};
+      stage.bottom = words.top;
+      Sheet sheet;
+      stage::write_paragraph({sheet, ui.em()}, words, model.sentence, std::max(ui.em(), words.height() / 3),
+                             ui.look.ink);
+      draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
+    }
+    draw_stage_by_hand(desk_, ui, stage);
+  }
+
+  /// The clients stand side by side as far as their lines fit, and else below each other.
+  void draw_code(Ui& ui, const Area& area) override {
+    const std::vector<schedule::ClientCode>& all = desk_.situation().code;
+    ui.marks.mark("code", area);
+    if (all.empty()) return;
+    const std::size_t columns =
+        std::min(all.size(), static_cast<std::size_t>(std::max(1.0F, area.width() / ui.em(20))));
+    const std::size_t rows = (all.size() + columns - 1) / columns;
+    const float wide = area.width() / static_cast<float>(columns);
+    const float room = area.height() / static_cast<float>(rows) - ui.em(3.8F);
+    const auto lines = static_cast<std::size_t>(std::max(4.0F, room / code_line_height(ui, wide)));
+    for (std::size_t column = 0; column < columns; ++column) {
+      const float left = area.left + static_cast<float>(column) * wide;
+      const Column scrolled(fmt::format("code {}", column).c_str(),
+                            {left, area.top, left + wide - ui.em(0.4F), area.bottom});
+      scroll_by_drag(ui);
+      scroll_by_keys(ui, fmt::format("code/scroll/{}", column));
+      for (std::size_t i = column; i < all.size(); i += columns)
+        draw_client(ui, all[i], ui.touch_height > 0 ? schedule::lines_for(all[i]) : lines);
+      if (column > 0 || ui.touch_height > 0 || all.front().lua.lines.size() <= lines) continue;
+      ui.heading("The whole lock");
+      draw_listing(ui, {all.front().lua.lines}, SIZE_MAX, ui.look.ink);
+    }
+  }
+
+  void draw_menu(Ui& ui) override {
+    if (desk_.run() == nullptr) return;
+    PopupMenu menu(ui, ui.em(21));
+    const Trace& trace = desk_.run()->recording->trace();
+    const auto is_meant = [&](ProcessId process) { return menu_of_.empty() || trace.name_of(process) == menu_of_; };
+    const auto offer = [&](const std::vector<schedule::Move>& moves, const std::string& suffix) {
+      for (const schedule::Move& move : moves)
+        if (menu.item("stage/menu/" + name_of_move(move) + suffix, words_of_move(desk_, move))) desk_.choose(move);
+    };
+    for (const auto& [process, moves] : desk_.situation().moves)
+      if (is_meant(process)) offer(moves, menu_of_.empty() ? fmt::format("/{}", trace.name_of(process)) : "");
+    for (const MessageRow& row : desk_.situation().together)
+      if (std::any_of(row.flights.begin(), row.flights.end(),
+                      [&](const auto& one) { return is_meant(one.trip->from) || is_meant(one.trip->to); }))
+        offer(row.moves, '/' + row.name);
+    if (ui.focus().stops().empty()) menu.item("stage/menu/none", "There is no move here now");
+  }
+
+  std::vector<TextSection> text() const override {
+    std::string code;
+    for (const schedule::ClientCode& one : desk_.situation().code) {
+      code += fmt::format("{}:\n{}{}", desk_.run()->recording->trace().name_of(one.client), text_of_listing(one.steps),
+                          text_of_listing(one.lua));
+      for (const std::string& line : schedule::algorithm_text(one)) code += line + '\n';
+    }
+    return {{"task", "Task", task_text_},
+            {"events", "What has happened", events_text_},
+            {"pending", "In flight", pending_text_},
+            {"code", "Code", code}};
+  }
+
+ private:
+  /// It takes a right-click and a dropped fault, as the client's lane and box do.
+  void draw_client(Ui& ui, const schedule::ClientCode& code, std::size_t lines) {
+    const std::string name(desk_.run()->recording->trace().name_of(code.client));
+    ImGui::BeginGroup();
+    draw_client_code(desk_, ui, code, lines);
+    ImGui::EndGroup();
+    ui.mark("code/" + name);
+    if (ImGui::IsItemHovered() && ImGui::IsMouseReleased(ImGuiMouseButton_Right))
+      ui.ask("hand.open", fmt::format("{} {}", desk_.situation().at.ns(), name));
+    take_dropped_fault(ui, item_area(), name, desk_.situation().at.since_zero());
+  }
+
+  void draw_pending(Ui& ui) {
+    const Transcript transcript(ui, pending_text_);
+    draw_messages(ui);
+    draw_deadline(ui);
+  }
+
   void draw_task(const Model& model, Ui& ui) {
     scroll_by_drag(ui);
+    const Transcript transcript(ui, task_text_);
     if (scrolls_to_top_) ImGui::SetScrollY(0);
     if (desk_.puzzle().puzzle != nullptr) {
       draw_puzzle(desk_, model, ui, shows_hint_);
@@ -136,7 +250,7 @@ class SchedulePanel final : public Panel {
     const Situation& now = desk_.situation();
     if (now.singly.empty()) draw_words_before(ui, "No message is in flight.", 0, ui.look.quiet);
     if (now.together.size() < now.singly.size() &&
-        tapped(ui, "by-hand/singly", is_singly_ ? "List them together" : "List them singly"))
+        button(ui, "by-hand/singly", is_singly_ ? "List them together" : "List them singly"))
       is_singly_ = !is_singly_;
     for (const MessageRow& row : is_singly_ ? now.singly : now.together) {
       draw_words_before(ui,
@@ -149,14 +263,13 @@ class SchedulePanel final : public Panel {
 
   void draw_deadline(Ui& ui) const {
     const Situation& now = desk_.situation();
-    if (!now.deadline)
-      return draw_words_before(ui, "Without a move, nothing here expires or times out.", 0, ui.look.quiet);
+    if (!now.deadline) return;
     const float wide = ui.metrics.width(Face::text, "Advance") + ui.em(1.3F), right = ImGui::GetContentRegionAvail().x;
     draw_words_before(ui,
                       fmt::format("In {}: {}", exports::short_length(now.deadline->at - now.at), now.deadline->text),
                       wide, ui.look.ink);
     ImGui::SameLine(right - wide);
-    if (tapped(ui, "by-hand/advance", "Advance", "Let everything run until then")) ui.ask("schedule.advance");
+    if (button(ui, "by-hand/advance", "Advance", true, "Let everything run until then (A)")) ui.ask("schedule.advance");
   }
 
   void draw_warnings(const Model& model, Ui& ui) const {
@@ -178,7 +291,8 @@ class SchedulePanel final : public Panel {
   }
 
   /// The newest first.
-  void draw_sentences(const Model& model, Ui& ui, bool has_earlier) const {
+  void draw_sentences(const Model& model, Ui& ui, bool has_earlier) {
+    const Transcript transcript(ui, events_text_);
     draw_warnings(model, ui);
     const std::vector<schedule::Sentence>& all = desk_.situation().sentences;
     if (all.empty()) ui.words("Nothing has happened yet. Press Next.");
@@ -193,20 +307,32 @@ class SchedulePanel final : public Panel {
                : end == all.end() ? ui.look.ink
                                   : ui.look.quiet);
       end = begin;
+      ui.transcript = nullptr;  // a screen reader has read the earlier ones
     }
   }
 
   ScheduleDesk desk_;
-  ScheduleStage stage_;
+  std::string menu_of_;  // a process; empty: all
+  std::string task_text_, events_text_, pending_text_;
   bool is_singly_ = false, shows_hint_ = false, scrolls_to_top_ = false;
 };
 
 }  // namespace
 
-bool is_page_dragged(const Ui& ui) { return ImGui::GetIO().MouseDragMaxDistanceSqr[0] > ui.em(0.6F) * ui.em(0.6F); }
-
-bool tapped(Ui& ui, const std::string& name, const std::string& label, std::string_view hint) {
-  return button(ui, name, label, true, hint) && !is_page_dragged(ui);
+std::string words_of_move(const ScheduleDesk& desk, const schedule::Move& move) {
+  const stage::Walkthrough& run = *desk.run();
+  const Trace& trace = run.recording->trace();
+  const std::string_view title = schedule::title_of_move(move.kind);
+  if (move.process)
+    return fmt::format("{}{} {}", title, move.kind >= schedule::Move::Kind::clock_forward ? " on" : "",
+                       trace.name_of(move.process));
+  std::set<std::string_view> from, to;
+  for (const schedule::Flight& flight : move.flights) {
+    from.insert(trace.name_of(flight.trip->from));
+    to.insert(trace.name_of(flight.trip->to));
+  }
+  return fmt::format("{} {} from {} to {}", title, message_name(*run.recording, *move.flights.front().trip),
+                     fmt::join(from, ", "), fmt::join(to, ", "));
 }
 
 std::string name_of_move(const schedule::Move& move) {
@@ -222,8 +348,10 @@ void draw_moves(ScheduleDesk& desk, Ui& ui, const std::vector<schedule::Move>& m
       ImGui::SameLine(0, ui.em(0.3F));
     else if (ImGui::GetItemRectSize().x < left)
       ImGui::SameLine(left);
-    if (tapped(ui, fmt::format("by-hand/{}/{}", name_of_move(move), target),
-               std::string(schedule::title_of_move(move.kind)), hint_of_move(move.kind)))
+    if (button(ui, {.name = fmt::format("by-hand/{}/{}", name_of_move(move), target),
+                    .label = std::string(schedule::title_of_move(move.kind)),
+                    .hint = hint_of_move(move.kind),
+                    .spoken = words_of_move(desk, move)}))
       desk.choose(move);
   }
 }

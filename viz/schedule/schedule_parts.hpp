@@ -1,4 +1,4 @@
-// The parts of the screen for stepping by hand. Each draws at the cursor of the present column.
+// The parts of the workspace for stepping by hand. Each draws at the cursor of the present column.
 #pragma once
 
 #include "viz/schedule/schedule_desk.hpp"
@@ -7,15 +7,7 @@
 namespace lockstep::viz {
 
 /// The stage, with a click on a message or a box.
-class ScheduleStage {
- public:
-  void draw(ScheduleDesk& desk, Ui& ui, float height);
-
- private:
-  void draw_menu(ScheduleDesk& desk, Ui& ui);
-
-  ProcessId menu_of_{};
-};
+void draw_stage_by_hand(ScheduleDesk& desk, Ui& ui, const Area& area);
 
 /// `lua_lines`: how many fit. With too few for the script, they are those around the current one.
 void draw_client_code(ScheduleDesk& desk, Ui& ui, const schedule::ClientCode& code, std::size_t lua_lines);
@@ -26,11 +18,10 @@ void draw_listing(Ui& ui, const schedule::Listing& listing, std::size_t lines_ma
 /// The goal and the moves; after a win, the fixes.
 void draw_puzzle(const ScheduleDesk& desk, const Model& model, Ui& ui, bool& shows_hint);
 
-/// A button that a drag which scrolls the page does not press.
-bool tapped(Ui& ui, const std::string& name, const std::string& label, std::string_view hint = "");
-bool is_page_dragged(const Ui& ui);
 /// At the right end of the present line. Their names are "by-hand/hold/TARGET" and so on.
 void draw_moves(ScheduleDesk& desk, Ui& ui, const std::vector<schedule::Move>& moves, const std::string& target);
+/// "Crash Alice", "Hold DEL from Alice to Redis".
+std::string words_of_move(const ScheduleDesk& desk, const schedule::Move& move);
 std::string name_of_move(const schedule::Move& move);
 
 }  // namespace lockstep::viz

@@ -3,6 +3,7 @@
 
 #include "sim/teach/stage/stage.hpp"
 #include "viz/schedule/schedule_parts.hpp"
+#include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"
 
 namespace lockstep::viz {
@@ -80,13 +81,13 @@ void paint_way(Sheet& sheet, const PlacedMessage& message, float letters) {
 
 }  // namespace
 
-void ScheduleStage::draw(ScheduleDesk& desk, Ui& ui, float height) {
+void draw_stage_by_hand(ScheduleDesk& desk, Ui& ui, const Area& area) {
   const stage::Walkthrough& run = *desk.run();
   const Situation& now = desk.situation();
-  const ImVec2 corner = ImGui::GetCursorScreenPos();
-  const Area area{corner.x, corner.y, corner.x + std::max(ImGui::GetContentRegionAvail().x, ui.em(4)),
-                  corner.y + std::max(height, ui.em(4))};
+  if (area.width() < ui.em(4) || area.height() < ui.em(4)) return;
+  ImGui::SetCursorScreenPos({area.left, area.top});
   const bool is_clicked = ImGui::InvisibleButton("stage", {area.width(), area.height()}) && !is_page_dragged(ui);
+  ui.mark("stage");
   const Point pointer =
       ImGui::IsItemHovered() ? Point{ImGui::GetIO().MousePos.x, ImGui::GetIO().MousePos.y} : Point{-1e6F, 0};
   Sheet sheet;
@@ -99,8 +100,13 @@ void ScheduleStage::draw(ScheduleDesk& desk, Ui& ui, float height) {
                                                        .has_flights = false});
   const float letters = std::clamp(0.85F * drawn.layout.em, ui.em(0.85F), ui.em(1.3F));
   const std::vector<PlacedMessage> messages = place_messages(desk, drawn.layout, area, ui.look, letters);
+  // For a finger, a label reaches further than it is drawn, but never into another one.
+  const bool is_on_label =
+      std::any_of(messages.begin(), messages.end(), [&](const auto& one) { return one.area.contains(pointer); });
+  bool is_taken = false;
   const auto is_pressed = [&](const Area& part, const std::string& tip) {
-    if (!part.contains(pointer)) return false;
+    const float reach = is_on_label ? 0 : (ui.touchable(part.height()) - part.height()) / 2;
+    if (!part.grown(reach).contains(pointer) || std::exchange(is_taken, true)) return false;
     sheet.frame(part.grown(2), ui.look.accent, 2, 0.4F * letters);
     ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
     ImGui::SetTooltip("%s", tip.c_str());
@@ -123,25 +129,14 @@ void ScheduleStage::draw(ScheduleDesk& desk, Ui& ui, float height) {
     const Point clock = drawn.layout.clock_of(box);
     ui.marks.mark("stage/" + name, drawn.layout.boxes[box]);
     if (moves.empty()) continue;
-    if (is_pressed(drawn.layout.boxes[box], "Moves for " + name) ||
-        is_pressed(Area{clock.x, clock.y, clock.x, clock.y}.grown(0.5F * letters), "Moves for " + name)) {
-      menu_of_ = process;
-      ImGui::OpenPopup("moves");
-    }
+    const std::string label = "Moves for " + name;
+    if (ui.focus().add({"stage/" + name, label, drawn.layout.boxes[box]}).is_pressed ||
+        is_pressed(drawn.layout.boxes[box], label) ||
+        is_pressed(Area{clock.x, clock.y, clock.x, clock.y}.grown(0.5F * letters), label) ||
+        (drawn.layout.boxes[box].contains(pointer) && ImGui::IsMouseReleased(ImGuiMouseButton_Right)))
+      ui.ask("hand.open", fmt::format("{} {}", now.at.ns(), name));
   }
   draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
-  draw_menu(desk, ui);
-}
-
-void ScheduleStage::draw_menu(ScheduleDesk& desk, Ui& ui) {
-  if (!ImGui::BeginPopup("moves")) return;
-  if (const auto found = desk.situation().moves.find(menu_of_); found != desk.situation().moves.end())
-    for (const schedule::Move& move : found->second)
-      if (tapped(ui, "stage/menu/" + name_of_move(move), std::string(schedule::title_of_move(move.kind)))) {
-        desk.choose(move);
-        ImGui::CloseCurrentPopup();
-      }
-  ImGui::EndPopup();
 }
 
 }  // namespace lockstep::viz

@@ -88,6 +88,7 @@ std::string key_table(const ActionList& list) {
   for (const Action& action : list.all()) {
     std::string keys;
     for (const std::string& key : action.keys) keys += fmt::format("{}`{}`", keys.empty() ? "" : ", ", key);
+    if (!keys.empty() && action.scope != KeyScope::anywhere) keys += action.scope == KeyScope::by_hand ? " (by hand)" : " (presenting)";
     out += fmt::format("| {} | {} | {} | `{}{}{}` |\n", action.title, keys, action.gesture, action.name,
                        action.argument_hint.empty() ? "" : " ", action.argument_hint);
   }

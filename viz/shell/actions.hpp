@@ -19,6 +19,9 @@ struct Offer {
   std::string keywords = {};  ///< searched too, but not shown
 };
 
+/// Where an action has its keys. A later scope goes before an earlier one.
+enum class KeyScope : std::uint8_t { anywhere, presenting, by_hand };
+
 struct Action {
   std::string name;               ///< "cursor.next", for scripts; never changes
   std::string title;              ///< "Next event", for the palette
@@ -30,7 +33,10 @@ struct Action {
   /// The arguments to choose from when the palette asks for one.
   std::function<std::vector<Offer>(const Model&)> offers = {};
   bool is_listed = true;  ///< false: for keys and scripts; the palette takes only its exact name
+  KeyScope scope = KeyScope::anywhere;
 };
+
+bool has_keys_now(const Action& action, const Model& model);
 
 /// What drawing and scripts ask for; done between two frames.
 struct Intent {
@@ -65,11 +71,6 @@ class ActionList {
   std::vector<Action> actions_;
 };
 
-/// A key with what is held down at the same time.
-struct Chord {
-  Key key = Key::none;
-  Modifiers modifiers;
-};
 /// "Ctrl+Shift+P", ".", "Home". `key` is none when it is no such thing.
 Chord chord_named(std::string_view text);
 

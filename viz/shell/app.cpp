@@ -7,6 +7,7 @@
 
 #include "viz/shell/column.hpp"
 #include "viz/shell/confirmation.hpp"
+#include "viz/shell/controls.hpp"
 #include "viz/shell/copying.hpp"
 #include "viz/shell/panels.hpp"
 #include "viz/shell/overlays.hpp"
@@ -17,6 +18,7 @@
 namespace lockstep::viz {
 
 void Ui::words(std::string_view all, Face face, Colour colour) const {
+  if (transcript != nullptr) transcript->append(all).push_back('\n');
   const WithFace with(fonts, face);
   const float wide = wrap_at > 0 ? wrap_at : ImGui::GetContentRegionAvail().x;
   const std::string text = fonts.drawable(wrapped(all, metrics, face, std::max(wide, em(2))));
@@ -40,6 +42,7 @@ App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_pane
   add_standard_actions(actions_);
   present_.add_actions(actions_);
   add_start_actions(actions_);
+  add_workspace_actions();
   actions_.add({"puzzle.next", "The next puzzle", {}, "", [this](Model& m, const std::string&) { if (has_threads) course_.open_next_puzzle(m); else m.host_request = "next-puzzle"; }, ""});
   actions_.add_unlisted({"scenario.save-and-new", "Save, then start a new scenario", {}, "", [this](Model& m, const std::string&) { m.save_ends_document = true; perform("lab.save"); }, ""});
   add_copy_actions(actions_, present_);
@@ -65,6 +68,8 @@ App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_pane
 void App::open_tab(const Panel& panel) {
   model.go_to(Screen::run);
   lower_tab_ = panel.dock() == Dock::below ? panel.name() : "";
+  if (panel.name() == by_hand_tab) return model.is_scheduling() ? void() : model.step_by_hand();
+  model.steps_by_hand = false;
   if (panel.dock() == Dock::below) return;
   if (panel.name() == editor_tab) return model.open_editor();
   model.is_editing = false;
@@ -85,11 +90,14 @@ bool App::is_shown(const Panel& panel) const {
 bool App::perform(const std::string& action, const std::string& argument) {
   const Action* found = actions_.find(action);
   if (found == nullptr) return false;
-  model.notice.clear();
+  if (action != "focus.set") model.notice.clear();
   // What a student hands in is the solution of a puzzle, and not the fix that is being tried.
   if (model.is_scheduling() && (action == "lab.save" || action == "scenario.save-as" || action == "view.link")) perform("puzzle.solution");
   if (model.screen != Screen::run && panel("experiment")->takes_over(model, action, argument)) return true;
-  found->run(model, argument);
+  if (model.is_scheduling() && by_hand().takes_over(model, action, argument)) return true;
+  const bool moves_view = action.starts_with("view.zoom") || action.starts_with("view.pan") || action.starts_with("view.scroll") ||
+                          action.starts_with("view.fit") || action == "view.positions";
+  found->run(moves_view ? timeline_model() : model, argument);
   return true;
 }
 
@@ -98,75 +106,22 @@ void App::do_intents() {
     if (!perform(intent.action, intent.argument)) model.notice = fmt::format("unknown action {}", intent.action);
 }
 
-void App::take_keys() {
-  const ImGuiIO& io = ImGui::GetIO();
-  // While somebody types, only what no letter can mean.
-  const bool types = compat::wants_letters(io);
-  const auto is_meant = [&](const Chord& chord) {
-    const bool edits_text =
-        chord.key == letter('C') || chord.key == letter('Z') || chord.key == letter('Y') || chord.key == Key::home || chord.key == Key::end;
-    if (chord.key == Key::none || (types && edits_text)) return false;
-    return !(types || model.palette_is_open) || chord.modifiers.ctrl || chord.key == Key::escape;
-  };
-  const bool has_own_keys = model.is_presenting && !model.palette_is_open && !model.help_is_open && !model.shows_recent_work;
-  if (has_own_keys && !keys_are_told_)
-    for (int code = static_cast<int>(Key::space); code <= static_cast<int>(Key::f5); ++code)
-      if (const auto key = static_cast<Key>(code); (code <= 'Z' + 3 || key >= Key::escape) && compat::is_pressed(key, false))
-        told_keys_.push_back({key, compat::modifiers(io)});
-  if (keys_are_told_ || has_own_keys) {
-    // In the order in which they came: a slow frame may have several, and one of them twice.
-    for (const Chord& chord : std::exchange(told_keys_, {})) {
-      if (!is_meant(chord)) continue;
-      if (has_own_keys && chord.key == Key::escape && present_.close_menu()) continue;
-      const bool cancels = chord.key == Key::escape && !model.rerunning.empty();
-      if (const std::string_view own = has_own_keys && !cancels ? PresentView::action_of(chord, model.is_scheduling()) : ""; !own.empty()) {
-        if (own != "-") outbox_.ask(own);
-        continue;
-      }
-      const auto action = std::find_if(actions_.all().begin(), actions_.all().end(), [&](const Action& one) {
-        return std::any_of(one.keys.begin(), one.keys.end(), [&](const std::string& key) {
-          const Chord other = chord_named(key);
-          return other.key == chord.key && other.modifiers == chord.modifiers;
-        });
-      });
-      if (action != actions_.all().end()) outbox_.ask(action->name);
-    }
-    return;
-  }
-  const Modifiers held = compat::modifiers(io);
-  std::vector<Chord> used;
-  for (const Action& action : actions_.all())
-    for (const std::string& key : action.keys) {
-      const Chord chord = chord_named(key);
-      if (!is_meant(chord) || chord.modifiers != held) continue;
-      const bool repeats = action.name.substr(0, 5) == "view." || action.name.substr(0, 7) == "cursor.";
-      if (!compat::is_pressed(chord.key, repeats)) continue;
-      const bool is_taken = std::any_of(used.begin(), used.end(), [&](const Chord& c) { return c.key == chord.key; });
-      if (is_taken) continue;
-      used.push_back(chord);
-      outbox_.ask(action.name);
-    }
-}
-
-void App::tell_key(Chord chord) {
-  keys_are_told_ = true;
-  told_keys_.push_back(chord);
-}
-
 bool App::is_busy() const {
-  return (model.palette_is_open && gallery_.is_busy()) || (model.shows_course && course_.is_busy()) || (model.shows_choose && choose_.is_busy()) ||
+  return so_far_.is_busy() || (model.palette_is_open && gallery_.is_busy()) || (model.shows_course && course_.is_busy()) || (model.shows_choose && choose_.is_busy()) ||
          std::any_of(panels_.begin(), panels_.end(), [](const auto& panel) { return panel->is_busy(); });
 }
 
 bool App::is_moving() const {
   return (model.is_playing && !model.shows_course && !model.shows_choose) || fonts_.lacks_glyphs() || !outbox_.empty() || !told_keys_.empty() || !model.wishes.empty() ||
-         (model.shows_course && course_.is_moving()) || (model.is_presenting && present_.is_moving());
+         (model.shows_course && course_.is_moving()) ||
+         (model.shows(Pane::stage) && model.screen == Screen::run && !model.shows_page() && !model.is_scheduling() && present_.is_moving());
 }
 
 void App::splitter(Ui& ui, const char* name, const Area& area, bool is_upright, float& part, float whole) {
   ImGui::SetCursorScreenPos({area.left, area.top});
   ImGui::InvisibleButton(name, {std::max(1.0F, area.width()), std::max(1.0F, area.height())});
-  ui.mark(name);
+  const KeyInput keys = ui.marks.mark_stop({.name = name, .label = "Divider between panes", .area = area, .kind = TabStop::Kind::slider, .position = static_cast<double>(part)});
+  part = std::clamp(part + static_cast<float>(is_upright ? -keys.step : keys.step) / 50, 0.08F, 0.85F);
   const bool is_on = ImGui::IsItemHovered() || ImGui::IsItemActive();
   if (is_on) ImGui::SetMouseCursor(is_upright ? ImGuiMouseCursor_ResizeEW : ImGuiMouseCursor_ResizeNS);
   if (ImGui::IsItemActive() && whole > 1) {
@@ -213,6 +168,8 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow) {
   const Panel* open = tabs.front();
   for (const Panel* panel : tabs)  // those below come last
     if (panel->name() == lower_tab_ || panel->name() == (model.is_editing ? editor_tab : model.tab)) open = panel;
+  if (model.is_scheduling()) open = &by_hand();
+  const float high = ui.touchable(ui.em(1.5F));
   float x = ui.em(0.6F), y = ui.em(0.4F);
   for (const Panel* panel : tabs) {
     const std::string title(panel->title());
@@ -220,12 +177,12 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow) {
     const float wide = ui.metrics.width(Face::text, title);
     if (x > ui.em(0.6F) && x + wide > area.width() - ui.em(0.6F)) {  // the next line of tabs
       x = ui.em(0.6F);
-      y += ui.em(1.7F);
+      y += high + ui.em(0.2F);
     }
     ImGui::SetCursorPos({x, y});
-    const ImVec2 at = ImGui::GetCursorScreenPos();
-    if (ImGui::InvisibleButton(title.c_str(), {wide, ui.em(1.5F)})) open_tab(*panel);
-    ui.marks.mark_button(fmt::format("tab/{}", panel->name()), title);
+    const ImVec2 at{ImGui::GetCursorScreenPos().x, ImGui::GetCursorScreenPos().y + (high - ui.em(1.5F)) / 2};
+    if (invisible_button(ui, panel->name() == by_hand_tab ? "by-hand" : fmt::format("tab/{}", panel->name()), title, {wide, high}))
+      ui.ask(fmt::format("panel.{}", panel->name()));
     const Colour colour = is_open ? ui.look.ink : ImGui::IsItemHovered() ? ui.look.quiet : ui.look.faint;
     ImGui::GetWindowDrawList()->AddText(ui.fonts.of(Face::text), ui.fonts.size(Face::text), at, packed(colour),
                                         title.c_str());
@@ -234,7 +191,7 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow) {
                                                 packed(ui.look.past));
     x += wide + ui.em(1);
   }
-  const float top = y + ui.em(1.85F);
+  const float top = y + high + ui.em(0.35F);
   ImGui::SetCursorPos({ui.em(0.7F), top});
   ImGui::BeginChild(
       open->name().data(), {std::max(1.0F, area.width() - ui.em(1)), std::max(1.0F, area.height() - top - ui.em(0.2F))}, false);
@@ -248,6 +205,7 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow) {
 static void begin_whole_window(float width, float height) {
   ImGui::SetNextWindowPos({0, 0});
   ImGui::SetNextWindowSize({width, height});
+  ImGui::SetNextWindowContentSize({width, height});  // so that it never scrolls
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
   ImGui::Begin("##lockstep", nullptr,
                ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
@@ -256,27 +214,15 @@ static void begin_whole_window(float width, float height) {
   ImGui::PopStyleVar();
 }
 
-void App::draw_course(Ui& ui, float width, float height, double seconds) {
-  for (const Chord& chord : std::exchange(told_keys_, {})) course_.take_key(chord);
-  if (!keys_are_told_)
-    for (int code = static_cast<int>(Key::space); code <= static_cast<int>(Key::page_down); ++code)
-      if (const auto key = static_cast<Key>(code); (code <= 'Z' || key >= Key::escape) && compat::is_pressed(key, false))
-        course_.take_key({key, compat::modifiers(ImGui::GetIO())});
+void App::draw_course(Ui& ui, const Area& area) {
   // Type of 24 px at 1080p.
-  const Fonts fonts = fonts_.enlarged(std::floor(std::min(width / 64, height / 33)));
+  const Fonts fonts = fonts_.enlarged(std::floor(std::min(area.width() / 64, area.bottom / 33)));
   const LoadedFontMetrics metrics(fonts);
   Ui large{fonts, metrics, ui.look, marks_, outbox_};
+  const ImGuiStyle usual = ImGui::GetStyle();
   apply_look(ui.look, fonts.em());
-  begin_whole_window(width, height);
-  course_.draw(model, large, width, height, seconds);
-  ImGui::End();
-}
-
-void App::draw_choose(Ui& ui, float width, float height) {
-  told_keys_.clear();
-  begin_whole_window(width, height);
-  choose_.draw(model, ui, width, height);
-  ImGui::End();
+  course_.draw(model, large, area, frame_seconds_);
+  ImGui::GetStyle() = usual;
 }
 
 void App::draw_timeline_and_panels(Ui& ui, Area middle) {
@@ -284,18 +230,17 @@ void App::draw_timeline_and_panels(Ui& ui, Area middle) {
   const bool is_narrow = width <= ui.em(50);
   if (!std::exchange(had_range_, model.range.has_value()) && model.range) open_tab(*panel("range"));
   if (model.shows_panels && !is_narrow) {
-    const float wide = std::clamp(width * side_part_, ui.em(19), width * 0.6F);
+    const float wide = std::clamp(width * side_part_, ui.em(model.is_scheduling() ? 23 : 19), width * 0.6F);
     const Area side{width - wide, middle.top, width, middle.bottom};
     middle.right = side.left - gap;
-    splitter(ui, "splitter/side", {middle.right, side.top, side.left, side.bottom}, true, side_part_, width);
     draw_tabs(ui, Dock::side, side);
+    splitter(ui, "splitter/side", {middle.right, side.top, side.left, side.bottom}, true, side_part_, width);
   }
-  const bool has_below = model.shows_panels && !tabs_at(Dock::below, is_narrow).empty();
+  const bool has_below = model.shows_panels && !model.is_scheduling() && !tabs_at(Dock::below, is_narrow).empty();
   const Area all = middle;
   const float high = all.height() * below_part_;
   if (has_below) middle.bottom = all.bottom - high - gap;
-  timeline_.draw(model, ui, middle);
-  model.signs = timeline_.picture().signs;
+  draw_panes(ui, middle);
   if (!has_below) return;
   const Area below{all.left, all.bottom - high, all.right, all.bottom};
   float above = 1 - below_part_;
@@ -304,57 +249,76 @@ void App::draw_timeline_and_panels(Ui& ui, Area middle) {
   draw_tabs(ui, Dock::below, below, is_narrow);
 }
 
-void App::draw_window(Ui& ui, float width, float height, double seconds) {
-  const Area window{0, 0, width, height};
-  begin_whole_window(width, height);
-  const float bar = std::max(ui.em(2.4F), bar_height_), line = ui.em(1.6F);
-  const float top = bar + ui.em(4.9F);
-  bar_height_ = draw_toolbar(model, ui, {0, 0, width, bar});
+void App::draw_screen(Ui& ui, Area area) {
+  if (has_threads && model.shows_choose) return choose_.draw(model, ui, area);
+  if (model.shows_course) return draw_course(ui, area);
   const bool has_picture = model.status != Status::failed && model.has_run();
-  if (has_picture && model.screen != Screen::run) {
-    draw_bottom_line(model, ui, {0, height - line, width, height});
-    const Column page("screen", {0, bar, width, height - line});
-    panel("experiment")->draw(model, ui);
-  } else if (has_picture && model.is_scheduling()) {
-    ImGui::SetCursorScreenPos({0, bar});
-    panel("schedule")->draw(model, ui);
-  } else if (has_picture && model.is_presenting) {
-    Area stage{0, bar, width, std::max(bar + 1, height)};
-    if (model.shows_start()) stage = draw_start_screen(model, ui, stage);
-    present_.draw(model, ui, stage, seconds);
-  } else {
-    draw_headline(model, ui, {0, bar, width, top});
-    draw_bottom_line(model, ui, {0, height - line, width, height});
-    const Area middle{0, top, width, std::max(top + 1, height - line)};
-    has_picture ? draw_timeline_and_panels(ui, middle) : draw_no_run(model, ui, middle);
+  if (has_picture && model.is_presenting) {
+    if (model.shows_start()) area = draw_start_screen(model, ui, area);
+    draw_stage_pane(ui, area);
+    return draw_notice_on_stage(model, ui, area);
   }
-  ImGui::End();
-  for (const auto& panel : panels_)
-    if (panel->dock() == Dock::over && is_shown(*panel) && ((model.screen == Screen::run && !model.is_presenting) || panel->name() == "draft"))
-      panel->draw(model, ui);
-  draw_palette(model, ui, actions_, window, gallery_);
+  // By hand there is no headline, which tells how the run ends.
+  if (has_picture && model.is_scheduling()) return model.is_small ? draw_small_by_hand(ui, area) : draw_timeline_and_panels(ui, area);
+  const Area line{0, area.bottom - ui.em(1.6F), area.right, area.bottom}, headline{0, area.top, area.right, area.top + ui.em(4.9F)};
+  draw_bottom_line(model, ui, line);
+  if (has_picture && model.screen != Screen::run) {
+    const Column page("screen", {0, area.top, area.right, line.top});
+    return panel("experiment")->draw(model, ui);
+  }
+  draw_headline(model, ui, headline);
+  const Area middle{0, headline.bottom, area.right, std::max(headline.bottom + 1, line.top)};
+  has_picture ? draw_timeline_and_panels(ui, middle) : draw_no_run(model, ui, middle);
+}
+
+/// Dialogs come last, since they put what was drawn before them out of the keyboard's reach.
+void App::draw_overlays(Ui& ui, const Area& window) {
+  draw_failed_write(model, ui, window);
+  const auto draw_panel = [&](std::string_view name) {
+    if (is_shown(*panel(name))) panel(name)->draw(model, ui);
+  };
+  if (!model.shows_page() || model.shows_recent_work) draw_panel("draft");
+  if (!model.shows_page() && model.screen == Screen::run && !model.is_presenting && !model.is_scheduling())
+    for (const auto& panel : panels_)
+      if (panel->dock() == Dock::over && panel->name() != "draft" && panel->name() != "hand") draw_panel(panel->name());
+  if (model.palette_is_open || model.help_is_open || (model.menu == "moves" && !model.is_scheduling())) model.menu.clear();
+  draw_panel("hand");
+  if (model.menu == "moves") by_hand().draw_menu(ui);
+  if (model.menu == "more") draw_more_menu(model, ui, window.width());
+  if (has_threads && model.shows_choose) choose_.draw_menu(model, ui);
   draw_help(model, ui, actions_, window);
+  draw_palette(model, ui, actions_, window, gallery_);
+  draw_confirmation(model, ui, window);
 }
 
 void App::frame(float width, float height, double seconds) {
+  frame_seconds_ = seconds;
   model.is_pointer_down = ImGui::IsAnyMouseDown();
+  model.is_small = width <= 50 * fonts_.em() || height < 30 * fonts_.em();
+  const std::vector<Chord> shortcuts = keys_of_frame();
   for (const auto& panel : panels_) panel->pump(model);
+  so_far_.pump(model);
   course_.note_puzzle(model);
   model.advance(seconds);
   const Look look(model.theme);
   apply_look(look, fonts_.em());
-  marks_.clear();
   Ui ui{fonts_, metrics_, look, marks_, outbox_};
-  if (model.question) told_keys_.clear();
-  const bool shows_form = has_threads && model.shows_choose, has_actions = !shows_form && !model.shows_course;
-  if (has_actions)
-    draw_window(ui, width, height, seconds);
-  else
-    shows_form ? draw_choose(ui, width, height) : draw_course(ui, width, height, seconds);
-  draw_failed_write(model, ui, {0, 0, width, height});
-  draw_confirmation(model, ui, {0, 0, width, height});
-  if (!has_actions) return;
-  if (!model.question) take_keys();
+  if (model.is_touch) {
+    ui.touch_height = std::ceil(40 * fonts_.scale());
+    ImGui::GetStyle().FramePadding.y = (ui.touch_height - fonts_.size(Face::text)) / 2;
+  }
+  marks_.clear();
+  const std::tuple screen(model.shows_course, course_.session() != nullptr, model.shows_choose, model.screen, model.openings);
+  if (std::exchange(screen_, screen) != screen) marks_.focus.restart();
+
+  begin_whole_window(width, height);
+  draw_toolbar(model, ui, width);
+  marks_.focus.begin_content();
+  draw_screen(ui, {0, toolbar_height(ui), width, std::max(toolbar_height(ui) + 1, height)});
+  ImGui::End();
+  draw_overlays(ui, {0, 0, width, height});
+  marks_.focus.end_frame(look.accent, ui.em());
+  for (const Chord chord : shortcuts) take_shortcut(chord);
   do_intents();
 }
 

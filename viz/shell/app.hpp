@@ -6,13 +6,16 @@
 
 #include <memory>
 #include <string>
+#include <tuple>
 #include <vector>
 
+#include "viz/shell/by_hand_panel.hpp"
 #include "viz/shell/choose_view.hpp"
 #include "viz/shell/course_view.hpp"
 #include "viz/shell/gallery.hpp"
 #include "viz/shell/panel.hpp"
 #include "viz/shell/present_view.hpp"
+#include "viz/shell/run_so_far.hpp"
 #include "viz/shell/timeline_view.hpp"
 
 namespace lockstep::viz {
@@ -48,14 +51,23 @@ class App {
   const TimelineView& timeline() const { return timeline_; }
   const FontMetrics& metrics() const { return metrics_; }
   Panel* panel(std::string_view name);
+  ByHandPanel& by_hand() { return static_cast<ByHandPanel&>(*panel(by_hand_tab)); }
+  /// What the timeline shows.
+  Model& timeline_model() { return model.is_scheduling() ? so_far_.model : model; }
 
  private:
   bool is_shown(const Panel& panel) const;
   void do_intents();
-  void take_keys();
-  void draw_course(Ui& ui, float width, float height, double seconds);
-  void draw_choose(Ui& ui, float width, float height);
-  void draw_window(Ui& ui, float width, float height, double seconds);
+  /// Gives the focus its key, and returns the others.
+  std::vector<Chord> keys_of_frame();
+  void take_shortcut(Chord chord);
+  void add_workspace_actions();
+  void draw_course(Ui& ui, const Area& area);
+  void draw_screen(Ui& ui, Area area);
+  void draw_overlays(Ui& ui, const Area& window);
+  void draw_panes(Ui& ui, const Area& area);
+  void draw_stage_pane(Ui& ui, const Area& area);
+  void draw_small_by_hand(Ui& ui, const Area& area);
   void draw_timeline_and_panels(Ui& ui, Area middle);
   void open_tab(const Panel& panel);
   /// In a narrow window, all tabs are below.
@@ -69,9 +81,10 @@ class App {
   ActionList actions_;
   Marks marks_;
   Outbox outbox_;
-  std::vector<Chord> told_keys_;
+  std::deque<Chord> told_keys_;
   bool keys_are_told_ = false;
   TimelineView timeline_;
+  RunSoFar so_far_;
   CourseView course_;
   ChooseView choose_;
   PresentView present_;
@@ -79,7 +92,10 @@ class App {
   std::vector<std::unique_ptr<Panel>> panels_;
   std::string lower_tab_;       // of Dock::below; empty: one of the side was opened since
   bool had_range_ = false;
-  float bar_height_ = 0;        // as the last frame found it
+  double frame_seconds_ = 0;
+  std::tuple<bool, bool, bool, Screen, std::uint64_t> screen_;  // tells one screen from the next
+  float upper_part_ = 0.58F;    // of the panes' height
+  float code_part_ = 0.48F;     // of their width
   float side_part_ = 0.25F;     // of the width
   float below_part_ = 0.45F;    // of the height
 };

@@ -15,6 +15,7 @@
 #include "viz/shell/column.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"
+#include "viz/shell/menu.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -46,6 +47,12 @@ void draw_tradeoff(Model& model, Ui& ui, const choose::FormAnswer& answer) {
                                   point(mark.x - 5, mark.y)};
       for (std::size_t i = 0; i < corners.size(); ++i)
         sheet.line(corners.at(i), corners.at((i + 1) % corners.size()), colour, 1.5F * scale);
+    }
+    if (const auto link = answer.point_links.find(mark.text);
+        mark.shape != Shape::text && link != answer.point_links.end() && !link->second.empty()) {
+      const Area dot = Area{origin.x + at.x, origin.y + at.y, origin.x + at.x, origin.y + at.y}.grown(6 * scale);
+      if (ui.focus().add({fmt::format("choose/plot/{}", &mark - plot.marks.data()), mark.text, dot}).is_pressed)
+        model.wishes.push_back({Wish::Action::open, link->second});
     }
     if (mark.shape == Shape::text) {
       const float left = at.x - static_cast<float>(mark.anchor) * ui.metrics.width(Face::small, mark.text);
@@ -123,15 +130,23 @@ void ChooseView::take_report() {
   if (answer_ && answer_->problems.empty()) details_ = details_of(*answer_);
 }
 
-void ChooseView::draw_field(Ui& ui, const choose::Field& field) {
-  std::string flag = field.key;
-  std::replace(flag.begin(), flag.end(), '_', '-');
-  ui.words(fmt::format("{}  (--{})", field.label, flag), Face::small, ui.look.ink);
+void ChooseView::draw_menu(const Model& model, Ui& ui) {
+  for (const choose::Field& field : choose::form_fields()) {
+    if (model.menu != "choices/" + field.key) continue;
+    PopupMenu menu(ui, ui.em(16));
+    for (const std::string& choice : field.choices)
+      if (menu.item("choose/choice/" + choice, choice)) form_.set(field.key, choice);
+  }
+}
+
+void ChooseView::draw_field(Model& model, Ui& ui, const choose::Field& field) {
+  ui.words(field.label, Face::small, ui.look.ink);
   const std::string before = form_.text_of(field.key);
   std::string text = before;
   text.resize(text.size() + (field.takes_lines ? choose::pasted_bytes_max + 2 : 1024));
   const bool has_choices = !field.choices.empty();
   ImGui::SetNextItemWidth(has_choices ? -ImGui::GetFrameHeight() : -1);
+  ui.focus().begin_field("choose/field/" + field.key);
   const bool is_entered =
       field.takes_lines
           ? ImGui::InputTextMultiline(("##" + field.key).c_str(), text.data(), text.size(), {-1, ui.em(4)},
@@ -139,7 +154,7 @@ void ChooseView::draw_field(Ui& ui, const choose::Field& field) {
           : ImGui::InputTextWithHint(("##" + field.key).c_str(), field.placeholder.c_str(), text.data(), text.size(),
                                      ImGuiInputTextFlags_EnterReturnsTrue);
   const bool is_edited = ImGui::IsItemActive() || is_entered;
-  ui.mark("choose/field/" + field.key);
+  ui.marks.mark_field("choose/field/" + field.key, field.label);
   if (field.takes_file && ImGui::IsItemHovered()) hovered_file_field_ = field.key;
   std::vector<std::string> problems;
   if (answer_ && asked_.text_of(field.key) == before)
@@ -148,24 +163,24 @@ void ChooseView::draw_field(Ui& ui, const choose::Field& field) {
   if (!ImGui::IsItemActive() && problems.empty()) explain_item(ui, field.help);
   if (is_edited) form_.set(field.key, std::string_view(text).substr(0, text.find('\0')));
   if (has_choices) ImGui::SameLine(0, 0);
-  if (has_choices && ImGui::BeginCombo(("##choices/" + field.key).c_str(), "", ImGuiComboFlags_NoPreview)) {
-    for (const std::string& choice : field.choices)
-      if (ImGui::Selectable(choice.c_str())) form_.set(field.key, choice);
-    ImGui::EndCombo();
-  }
+  if (has_choices && button(ui, {.name = "choose/choices/" + field.key,
+                                 .label = "\u25BE",
+                                 .spoken = "Choices for " + field.label,
+                                 .width = ImGui::GetFrameHeight()}))
+    model.menu = "choices/" + field.key;
   for (const std::string& problem : problems) ui.words(problem, Face::small, ui.look.danger_text);
   if (is_entered) ask();
 }
 
 void ChooseView::draw_form(Model& model, Ui& ui) {
-  if (button(ui, "choose/viewer", "\u2190 Viewer")) model.shows_choose = false;
   ui.words("Which TTL do I need?", Face::title, ui.look.ink);
   ui.quiet("Drop a CSV file of job durations or a GC log onto this window. What you leave empty is guessed.");
   hovered_file_field_.clear();
   for (const choose::Field& field : choose::form_fields()) {
     const bool has_problem = answer_ && std::any_of(answer_->problems.begin(), answer_->problems.end(),
                                                     [&](const auto& one) { return one.key == field.key; });
-    if (field.is_main || shows_all_fields_ || has_problem || form_.values.contains(field.key)) draw_field(ui, field);
+    if (field.is_main || shows_all_fields_ || has_problem || form_.values.contains(field.key))
+      draw_field(model, ui, field);
   }
   ImGui::Dummy({1, ui.em(0.3F)});
   if (button(ui, "choose/ask", "Simulate (Enter)")) ask();
@@ -233,11 +248,12 @@ void ChooseView::draw_result(Model& model, Ui& ui) {
   ImGui::PopTextWrapPos();
 }
 
-void ChooseView::draw(Model& model, Ui& ui, float width, float height) {
+void ChooseView::draw(Model& model, Ui& ui, const Area& area) {
+  const float width = area.width();
   take_report();
   const float margin = ui.em(1);
   const float wide = std::min(width - 2 * margin, ui.em(80));
-  const Area page{(width - wide) / 2, margin, (width + wide) / 2, height - margin / 2};
+  const Area page{(width - wide) / 2, area.top + margin / 2, (width + wide) / 2, area.bottom - margin / 2};
   const bool is_narrow = wide < ui.em(50);
   const float middle = is_narrow ? page.right : page.left + ui.em(19);
   {

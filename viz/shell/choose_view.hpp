@@ -18,7 +18,9 @@ class ChooseView {
   /// Fills the form and asks.
   void open_link(const std::string& link);
   void take_files(const std::vector<std::string>& paths);
-  void draw(Model& model, Ui& ui, float width, float height);
+  void draw(Model& model, Ui& ui, const Area& area);
+  /// The choices of a field, if they are open.
+  void draw_menu(const Model& model, Ui& ui);
   bool is_busy() const { return is_asking_; }
 
   const choose::Form& form() const { return form_; }
@@ -33,7 +35,7 @@ class ChooseView {
 
   void ask();
   void take_report();
-  void draw_field(Ui& ui, const choose::Field& field);
+  void draw_field(Model& model, Ui& ui, const choose::Field& field);
   void draw_form(Model& model, Ui& ui);
   void draw_result(Model& model, Ui& ui);
 

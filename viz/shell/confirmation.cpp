@@ -20,6 +20,7 @@ void place_message_box(const Ui& ui, const Area& window, float y, float pivot) {
 /// Returns the answer's name; empty: none yet.
 std::string draw_reasons_and_answers(const Confirmation& question, Ui& ui) {
   std::string chosen;
+  ui.focus().begin_dialog();
   ui.words(question.title, Face::strong, ui.look.ink);
   if (!question.place.empty()) ui.quiet(question.place);
   ImGui::Dummy({1, ui.em(0.3F)});

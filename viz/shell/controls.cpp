@@ -27,13 +27,31 @@ void explain_item(Ui& ui, std::string_view text) {
 }
 
 bool button(Ui& ui, std::string_view name, const std::string& label, bool is_enabled, std::string_view hint) {
-  const std::string id = ui.fonts.drawable(label) + "##" + std::string(name);
-  ImGui::BeginDisabled(!is_enabled);
-  const bool pressed = ImGui::Button(id.c_str());
+  return button(ui, {name, label, is_enabled, hint});
+}
+
+bool is_page_dragged(const Ui& ui) { return ImGui::GetIO().MouseDragMaxDistanceSqr[0] > ui.em(0.6F) * ui.em(0.6F); }
+
+/// A control that scrolls with a finger is still under it when it is lifted.
+static bool has_scrolled(const Ui& ui) { return ImGui::GetScrollMaxY() > 0 && is_page_dragged(ui); }
+
+bool button(Ui& ui, const Button& button) {
+  const std::string id = ui.fonts.drawable(button.label) + "##" + std::string(button.name);
+  const bool is_low = ImGui::GetFrameHeight() < ui.touch_height && id.find('\n') == std::string::npos;
+  ImGui::BeginDisabled(!button.is_enabled);
+  const bool is_clicked = ImGui::Button(id.c_str(), {button.width, is_low ? ui.touch_height : 0}) && !has_scrolled(ui);
   ImGui::EndDisabled();
-  ui.marks.mark_button(name, label, is_enabled);
-  explain_item(ui, hint);
-  return pressed && is_enabled;
+  ui.mark(button.name, button.is_enabled);
+  if (!button.is_enabled) return false;
+  const KeyInput keys = ui.focus().add({.name = std::string(button.name), .label = button.spoken.empty() ? button.label : button.spoken,
+                                        .area = item_area(), .is_on = button.is_on});
+  explain_item(ui, button.hint);
+  return is_clicked || keys.is_pressed;
+}
+
+bool invisible_button(Ui& ui, const std::string& name, const std::string& label, ImVec2 size) {
+  const bool is_clicked = ImGui::InvisibleButton(name.c_str(), {std::max(1.0F, size.x), std::max(1.0F, size.y)}) && !has_scrolled(ui);
+  return ui.marks.mark_button(name, label) || is_clicked;
 }
 
 bool chip(Ui& ui, std::string_view name, const std::string& label, bool is_on, std::string_view hint) {
@@ -41,7 +59,7 @@ bool chip(Ui& ui, std::string_view name, const std::string& label, bool is_on, s
     ImGui::PushStyleColor(ImGuiCol_Button, vec(mixed(ui.look.panel, ui.look.past, 0.35)));
     ImGui::PushStyleColor(ImGuiCol_ButtonHovered, vec(mixed(ui.look.panel, ui.look.past, 0.45)));
   }
-  const bool pressed = button(ui, name, is_on ? "\u2713 " + label : label, true, hint);
+  const bool pressed = button(ui, {name, is_on ? "\u2713 " + label : label, true, hint, label, is_on});
   if (is_on) ImGui::PopStyleColor(2);
   return pressed;
 }
@@ -59,7 +77,7 @@ bool ToggleRow::add(std::string_view name, const std::string& label, bool is_on,
   ImGui::PushStyleColor(ImGuiCol_Border, vec(look.past));
   ImGui::PushStyleColor(ImGuiCol_Button, vec(mixed(look.raised, look.past, is_on ? 0.35 : 0)));
   ImGui::PushStyleColor(ImGuiCol_ButtonHovered, vec(mixed(look.raised, look.past, is_on ? 0.45 : 0.12)));
-  const bool pressed = button(*ui_, name, label);
+  const bool pressed = button(*ui_, {.name = name, .label = label, .is_on = is_on});
   ImGui::PopStyleColor(3);
   ImGui::PopStyleVar();
   explain_item(*ui_, hint);
@@ -77,11 +95,12 @@ bool row(Ui& ui, std::string_view name, const std::string& text, const RowLook& 
   list.ChannelsSetCurrent(1);
   ImGui::SetCursorScreenPos({start.x + indent, start.y});
   ui.words(text, look.face, look.colour);
-  const ImVec2 end = ImGui::GetCursorScreenPos();
+  const ImVec2 end{start.x, start.y + ui.touchable(ImGui::GetCursorScreenPos().y - start.y)};
   list.ChannelsSetCurrent(0);
   ImGui::SetCursorScreenPos(start);
-  const bool clicked = ImGui::InvisibleButton("row", {wide, std::max(1.0F, end.y - start.y)});
+  bool clicked = ImGui::InvisibleButton("row", {wide, std::max(1.0F, end.y - start.y)});
   ui.mark(name);
+  if (look.is_tab_stop && ui.marks.mark_button(name, text)) clicked = true;
   const float bottom = end.y - ImGui::GetStyle().ItemSpacing.y * 0.5F;
   if (look.is_current)
     list.AddRectFilled({start.x, start.y - ui.em(0.08F)}, {start.x + wide, bottom}, packed(ui.look.ink.faded(0.09)),
@@ -106,8 +125,11 @@ Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::
   const float text_line = ui.em(1.25F), bar_line = ui.em(0.85F);
   Slid result;
   result.position = std::clamp(position, 0.0, 1.0);
-  ImGui::InvisibleButton("slider", {wide, text_line + bar_line});
+  ImGui::InvisibleButton("slider", {wide, ui.touchable(text_line + bar_line)});
   ui.mark(name);
+  const KeyInput keys = ui.focus().add({.name = std::string(name), .label = label, .area = item_area(), .kind = TabStop::Kind::slider,
+                                        .value = value, .position = result.position});
+  result.step = keys.step;
   const bool active = ImGui::IsItemActive(), hovered = ImGui::IsItemHovered();
   if (active) {
     // What counts is how far the hand has moved since it took hold: a press alone changes nothing.
@@ -122,6 +144,7 @@ Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::
     }
   }
   result.wants_field = hovered && (ImGui::IsMouseDoubleClicked(0) || (ImGui::IsItemActivated() && ImGui::GetIO().KeyCtrl));
+  result.wants_field = result.wants_field || keys.is_pressed;
   result.released = ImGui::IsItemDeactivated();
   ImDrawList& list = *ImGui::GetWindowDrawList();
   const float y = start.y + text_line + bar_line * 0.35F;

@@ -13,6 +13,21 @@ namespace lockstep::viz {
 bool button(Ui& ui, std::string_view name, const std::string& label, bool is_enabled = true,
             std::string_view hint = "");
 
+struct Button {
+  std::string_view name;
+  std::string label;
+  bool is_enabled = true;
+  std::string_view hint{};
+  std::string spoken{};  ///< for a screen reader, where the label alone does not tell what it acts on
+  std::optional<bool> is_on{};
+  float width = 0;  ///< 0: that of the label
+};
+bool button(Ui& ui, const Button& button);
+/// One that its caller draws.
+bool invisible_button(Ui& ui, const std::string& name, const std::string& label, ImVec2 size);
+/// The pointer has moved so far since it went down that its release is no click.
+bool is_page_dragged(const Ui& ui);
+
 /// A button that shows that it is on.
 bool chip(Ui& ui, std::string_view name, const std::string& label, bool is_on, std::string_view hint = "");
 
@@ -37,6 +52,7 @@ struct RowLook {
   Colour colour;      ///< of the text
   Colour edge{0, 0};  ///< of the mark at its left; transparent: none
   Face face = Face::text;
+  bool is_tab_stop = true;  ///< false in a long list that has keys of its own
 };
 bool row(Ui& ui, std::string_view name, const std::string& text, const RowLook& look);
 
@@ -44,7 +60,8 @@ bool row(Ui& ui, std::string_view name, const std::string& text, const RowLook& 
 struct Slid {
   bool changed = false;
   bool released = false;
-  bool wants_field = false;  ///< a double-click or a Ctrl+click asks to type the value
+  bool wants_field = false;  ///< a double-click, a Ctrl+click or Enter asks to type the value
+  int step = 0;              ///< -1 or 1: an arrow key asks for the next value
   double position = 0;
 };
 Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::string& value, double position,

@@ -32,7 +32,7 @@ std::string narration_as_text(const Recording& run) {
 
 void copy_text(Model& model, const PresentView& presenter, std::string what) {
   if (!model.has_run()) return;
-  if (what.empty()) what = model.is_presenting ? "step" : model.selected ? "event" : "verdict";
+  if (what.empty()) what = model.is_presenting || model.is_scheduling() ? "step" : model.selected ? "event" : "verdict";
   const Recording& run = *model.recording;
   const std::size_t event = model.cursor.fact;
   const std::string text = what == "step" ? (model.is_scheduling() ? model.sentence : presenter.text())

@@ -10,6 +10,7 @@
 #include "viz/document/disk.hpp"
 #include "viz/editor/view_link.hpp"
 #include "viz/shell/column.hpp"
+#include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"
 
 namespace lockstep::viz {
@@ -73,7 +74,6 @@ void CourseView::open_lesson(std::size_t index) {
   shows_hint_ = shows_graded_ = false;
   slide_ = {session_->is_at_task(), session_->player().position()};
   seconds_on_slide_ = long_ago;
-  focus_.clear();
   grader_.cancel();
   if (session_->test() == Test::running) start_test();
 }
@@ -97,14 +97,8 @@ void CourseView::use_keys() {
   if (keys_.empty()) return;
   const Chord chord = keys_.front();
   keys_.erase(keys_.begin());
-  const auto focused = std::find(buttons_.begin(), buttons_.end(), focus_);
-  if ((chord.key == Key::tab || chord.key == Key::down || chord.key == Key::up) && !buttons_.empty()) {
-    const auto at = static_cast<std::size_t>(focused - buttons_.begin()), count = buttons_.size();
-    const bool goes_back = chord.modifiers.shift || chord.key == Key::up;
-    focus_ = buttons_[goes_back ? (at + count - 1) % count : at + 1 >= count ? 0 : at + 1];
-    scrolls_to_focus_ = true;
-  } else if (chord.key == Key::enter || chord.key == Key::space) {
-    pressed_ = focused != buttons_.end() ? focus_ : "course/next";
+  if (chord.key == Key::enter || chord.key == Key::space) {
+    pressed_ = "course/next";
   } else if (chord.key == Key::page_down && session_ && session_->player().waits_for_answer()) {
     session_->answer(session_->player().slide().prediction->options.size());
     note_changes();
@@ -144,19 +138,12 @@ bool CourseView::button(Ui& ui, const std::string& name, const std::string& labe
       ImGui::GetItemRectMax().x + ImGui::GetStyle().ItemSpacing.x + wide < ImGui::GetWindowPos().x + room)
     ImGui::SameLine();
   const ImVec2 at = ImGui::GetCursorScreenPos();
-  const bool is_clicked = ImGui::InvisibleButton(name.c_str(), {wide, size.y + 2 * padding.y});
-  ui.mark(name);
-  buttons_.push_back(name);
-  if (is_clicked) focus_.clear();
+  const bool is_clicked = invisible_button(ui, name, label, {wide, size.y + 2 * padding.y});
   const double strength = style == Style::primary ? 0.55 : style == Style::chosen ? 0.3 : 0;
   const Colour ground = mixed(ui.look.raised, ui.look.past, strength + (ImGui::IsItemHovered() ? 0.12 : 0));
   ImDrawList& list = *ImGui::GetWindowDrawList();
   list.AddRectFilled(at, ImGui::GetItemRectMax(), packed(ground), ui.em(0.4F));
   list.AddText({at.x + padding.x, at.y + padding.y}, packed(ui.look.ink), text.c_str());
-  if (focus_ == name) {
-    list.AddRect(at, ImGui::GetItemRectMax(), packed(ui.look.accent), ui.em(0.4F), 0, ui.em(0.15F));
-    if (std::exchange(scrolls_to_focus_, false)) ImGui::SetScrollHereY();
-  }
   return is_clicked || pressed_ == name;
 }
 
@@ -324,17 +311,17 @@ void CourseView::draw_player(Ui& ui) {
   if (goes_on) session_->next();
 }
 
-void CourseView::draw(Model& model, Ui& ui, float width, float height, double seconds) {
+void CourseView::draw(Model& model, Ui& ui, const Area& area, double seconds) {
   seconds_on_slide_ += seconds;
   if (const std::optional<grading::Grade> grade = grader_.take(); grade && session_) {
     session_->finish_test(*grade);
     frames_to_scroll_to_end_ = 2;  // in the second, a new scroll bar may wrap more lines
   }
   use_keys();
-  buttons_.clear();
+  const float width = area.width();
   const float margin = ui.em(1), wide = session_ ? width - 2 * margin : std::min(width - 2 * margin, ui.em(85)),
               left = (width - wide) / 2;
-  const Area page{left, margin, left + wide, height - margin / 2};
+  const Area page{left, area.top + margin / 3, left + wide, area.bottom - margin / 4};
   if (!session_) {
     const Column column("lessons", page);
     draw_list(model, ui);

@@ -1,4 +1,4 @@
-// Lesson mode in the native viewer: a course's list of lessons, and one lesson. It takes the whole window.
+// Lesson mode in the native viewer: a course's list of lessons, and one lesson.
 #pragma once
 
 #include <optional>
@@ -28,7 +28,7 @@ class CourseView {
   void open_next_puzzle(Model& model);
 
   void take_key(Chord chord) { keys_.push_back(chord); }
-  void draw(Model& model, Ui& ui, float width, float height, double seconds);
+  void draw(Model& model, Ui& ui, const Area& area, double seconds);
   bool is_moving() const;
   bool is_busy() const { return grader_.is_busy() || (session_ && session_->test() == course::Session::Test::running); }
 
@@ -62,9 +62,7 @@ class CourseView {
   double seconds_on_slide_ = 0;
 
   std::vector<Chord> keys_;
-  std::vector<std::string> buttons_;  // in the order in which Tab reaches them
-  std::string focus_, pressed_;
-  bool scrolls_to_focus_ = false;
+  std::string pressed_;  // by its shortcut
   int frames_to_scroll_to_end_ = 0;
   bool follows_button_ = false;
 

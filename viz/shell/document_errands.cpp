@@ -78,7 +78,7 @@ void Errands::take_answer(const std::string& answer) {
   std::optional<Confirmation> question = std::exchange(model.question, std::nullopt);
   if (!question || std::none_of(question->answers.begin(), question->answers.end(),
                                 [&answer](const auto& one) { return one.name == answer; })) {
-    if (model.start_opening > model.openings && !opening_) model.start_opening = 0;
+    if (model.start_opening > model.openings && !opening_) model.stop_presenting();
     return;
   }
   WriteRequest& request = question->request;

@@ -54,7 +54,7 @@ ReadResult read_scenario_of_lock(const std::string& path) {
 
 bool is_for_choose(const std::string& path, bool is_shown) {
   if (choose::has_form_link(path) || path.ends_with(".csv") || path.ends_with(".tsv") || path.ends_with(".log")) return true;
-  return is_shown && link_in(path).empty() && view_text(path).empty() && !read_scenario_file(path).scenario;
+  return is_shown && path != new_scenario_path && link_in(path).empty() && view_text(path).empty() && !read_scenario_file(path).scenario;
 }
 
 bool can_be_opened(const std::string& path) {
@@ -240,9 +240,11 @@ void Errands::work() {
     model.wishes.pop_front();
     switch (wish.kind) {
       case Wish::Action::open:
+        model.shows_course = false;
         if (!wish.argument.empty()) open(wish.argument);
         break;
       case Wish::Action::open_document:
+        model.shows_course = model.shows_choose = false;
         if (!wish.argument.empty()) begin_opening(wish.argument, {});
         break;
       case Wish::Action::save_png:

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "sim/analysis/index/wording.hpp"
+
 namespace lockstep::viz {
 
 /// Between times and lanes, and pixels of the window.
@@ -102,7 +104,42 @@ void draw_fault_outline(const Area& area, const Area& plot, bool has_ends, Colou
   list.PopClipRect();
 }
 
+/// Left and Right move it by about `resolution`, with Shift they move its end, and Delete removes it.
+void take_fault_keys(const Model& model, Ui& ui, const FaultBar& bar, const Area& area, double resolution) {
+  const KeyInput keys = ui.focus().add(
+      {.name = fmt::format("fault/{}/{}", bar.index, bar.process),
+       .label = fmt::format("Fault {}, of {}", bar.index + 1, bar.process.empty() ? "the network" : bar.process),
+       .area = area.grown(ui.em(0.2F)),
+       .kind = TabStop::Kind::slider,
+       .value =
+           "at " + exports::short_length(bar.begin) + (bar.length ? " for " + exports::short_length(*bar.length) : ""),
+       .position =
+           std::min(1.0, static_cast<double>(bar.begin.count()) / static_cast<double>(model.recording->scene.end))});
+  if (keys.is_deleted) ui.ask("fault.remove", std::to_string(bar.index));
+  if (keys.step == 0) return;
+  const Duration step = std::max(snapped(resolution, resolution), Duration(1));
+  const Duration length = bar.length.value_or(Duration(model.recording->scene.end) - bar.begin);
+  if (keys.has_shift && !bar.is_instant)
+    ui.ask("fault.stretch", fmt::format("{} {}", bar.index, std::max(length + keys.step * step, step).count()));
+  else
+    ui.ask("fault.move", fmt::format("{} {}", bar.index, std::max(bar.begin + keys.step * step, Duration(0)).count()));
+  ui.ask("lab.end-drag");
+}
+
 }  // namespace
+
+bool take_dropped_fault(Ui& ui, const Area& area, std::string_view process, Duration at) {
+  if (!ImGui::BeginDragDropTarget()) return false;
+  const ImGuiPayload* const payload =
+      ImGui::AcceptDragDropPayload(fault_tool_payload, ImGuiDragDropFlags_AcceptPeekOnly);
+  if (payload != nullptr) draw_fault_outline(area, area.grown(ui.em()), false, ui.look.accent, ui);
+  const bool is_dropped = payload != nullptr && payload->IsDelivery();
+  if (is_dropped)
+    ui.ask("fault.place", fmt::format("{} {} {}", fault_tools.at(*static_cast<const std::size_t*>(payload->Data)).name,
+                                      process, at.count()));
+  ImGui::EndDragDropTarget();
+  return is_dropped;
+}
 
 void FaultHandles::take_drop(const Model& model, const Geometry& geometry, Ui& ui) {
   if (!ImGui::BeginDragDropTarget()) return;
@@ -162,6 +199,8 @@ bool FaultHandles::draw(const Model& model, Ui& ui, const Layout& layout, std::s
     const std::optional<Area> area = geometry.area_of(bar);
     if (!area) continue;
     ui.marks.mark(fmt::format("fault/{}", bar.index), *area);
+    take_fault_keys(model, ui, bar, *area,
+                    (model.axis.time(model.view.end) - std::max(0.0, model.axis.time(model.view.begin))) / 50);
     const bool is_under = can_take && area->grown(reach).contains(pointer);
     is_pointed_at_ = is_pointed_at_ || is_under;
     const bool is_hot = grip_ ? grip_->bar.index == bar.index : is_under;

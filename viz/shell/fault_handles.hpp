@@ -11,6 +11,9 @@ namespace lockstep::viz {
 /// The type of ImGui's drag-and-drop payload; its data is a FaultTool's index.
 inline constexpr const char* fault_tool_payload = "fault tool";
 
+/// Places a fault that is dropped on `area`, a part of ImGui's last item that stands for a process. True if it has.
+bool take_dropped_fault(Ui& ui, const Area& area, std::string_view process, Duration at);
+
 class FaultHandles {
  public:
   /// Needs: the timeline is ImGui's last item, and `origin` its corner. True while a fault is being dragged.

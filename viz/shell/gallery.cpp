@@ -20,7 +20,8 @@ static std::optional<std::string> draw_experiments(const Model& model, Ui& ui) {
   for (const Lesson& one : model.experiments) {
     if (row(ui, "palette/" + one.title, one.title, {.colour = ui.look.ink, .edge = ui.look.past, .face = Face::strong}))
       clicked = one.file;
-    if (row(ui, "palette/" + one.name, one.question, {.colour = ui.look.quiet})) clicked = one.file;
+    if (row(ui, "palette/" + one.name, one.question, {.colour = ui.look.quiet, .is_tab_stop = false}))
+      clicked = one.file;
     ImGui::Dummy({1, ui.em(0.6F)});
   }
   return clicked;
@@ -58,9 +59,9 @@ void Gallery::order_pictures(const Model& model, const Area& size) {
 
 bool Gallery::draw_card(const Lesson& lesson, const Area& size, Ui& ui) const {
   const ImVec2 at = ImGui::GetCursorScreenPos();
-  const bool is_clicked = ImGui::InvisibleButton(lesson.file.c_str(), {size.width(), size.height() + ui.em(3.4F)});
+  const bool is_clicked =
+      invisible_button(ui, "palette/" + lesson.title, lesson.title, {size.width(), size.height() + ui.em(3.4F)});
   if (!ImGui::IsItemVisible()) return is_clicked;
-  ui.mark("palette/" + lesson.title);
   explain_item(ui, lesson.question);
   ImDrawList& list = *ImGui::GetWindowDrawList();
   list.AddRectFilled(at, ImGui::GetItemRectMax(),

@@ -155,6 +155,14 @@ void extend_content_to(ImVec2 place) {
   corner = ImMax(corner, place);
 }
 
+void cancel_own_tabbing() { ImGui::NavMoveRequestCancel(); }
+void stop_typing() {
+  if (ImGui::GetIO().WantTextInput) ImGui::ClearActiveID();
+}
+void scroll_into_view(const Area& area) {
+  ImGui::ScrollToRectEx(ImGui::GetCurrentWindow(), ImRect(area.left, area.top, area.left + 1, area.bottom), ImGuiScrollFlags_KeepVisibleCenterY);
+}
+
 Modifiers modifiers(const ImGuiIO& io) { return {io.KeyCtrl, io.KeyShift, io.KeyAlt}; }
 
 }  // namespace lockstep::viz::compat

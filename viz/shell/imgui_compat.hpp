@@ -50,6 +50,12 @@ struct Modifiers {
   friend bool operator==(const Modifiers&, const Modifiers&) = default;
 };
 
+/// A key with what is held down at the same time.
+struct Chord {
+  Key key = Key::none;
+  Modifiers modifiers;
+};
+
 namespace compat {
 
 /// Tells a context without a window which of its keys are which (needed before 1.87 only).
@@ -69,6 +75,12 @@ void merge_font(ImFontAtlas& atlas, std::string& data, float size, const ImWchar
 
 /// Moves the cursor to this place on the screen, also if no item follows. 1.92 takes that for an error in SetCursorPos.
 void extend_content_to(ImVec2 place);
+
+/// Keeps this frame's Tab from moving between text fields.
+void cancel_own_tabbing();
+void stop_typing();
+/// Scrolls the current window, and those around it.
+void scroll_into_view(const Area& area);
 
 /// A framed text or number field, list or the like that has the keyboard.
 inline bool wants_letters(const ImGuiIO& io) { return io.WantTextInput; }

@@ -5,13 +5,29 @@
 namespace lockstep::viz {
 
 void Marks::mark(std::string_view name, bool is_enabled) {
-  const ImVec2 low = ImGui::GetItemRectMin(), high = ImGui::GetItemRectMax();
-  controls_[std::string(name)] = {{low.x, low.y, high.x, high.y}, is_enabled, ImGui::IsItemHovered()};
+  controls_[std::string(name)] = {item_area(), is_enabled, ImGui::IsItemHovered()};
 }
 
-void Marks::mark_button(std::string_view name, const std::string& label, bool is_enabled) {
-  mark(name, is_enabled);
-  if (is_enabled && ImGui::IsItemVisible()) buttons_.emplace_back(name, label);
+bool Marks::mark_button(std::string_view name, const std::string& label) {
+  mark(name);
+  return focus.add({std::string(name), label, item_area()}).is_pressed;
+}
+
+void Marks::mark_field(const std::string& name, const std::string& label) {
+  mark(name);
+  focus.end_field(name, label);
+}
+
+KeyInput Marks::mark_stop(TabStop stop) {
+  mark(stop.name, stop.area);
+  return focus.add(std::move(stop));
+}
+
+std::vector<std::pair<std::string, std::string>> Marks::buttons() const {
+  std::vector<std::pair<std::string, std::string>> all;
+  for (const TabStop& stop : focus.stops())
+    if (stop.kind == TabStop::Kind::button && stop.area.overlaps(stop.clip)) all.emplace_back(stop.name, stop.label);
+  return all;
 }
 
 }  // namespace lockstep::viz

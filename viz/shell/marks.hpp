@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/report/picture/sheet.hpp"
+#include "viz/shell/focus.hpp"
 #include "viz/story/picture_names.hpp"
 
 namespace lockstep::viz {
@@ -20,13 +21,17 @@ struct Control {
 
 class Marks {
  public:
-  void clear() { controls_.clear(); buttons_.clear(); }
+  void clear() { controls_.clear(); focus.begin_frame(); }
   /// Records the ImGui item just drawn.
   void mark(std::string_view name, bool is_enabled = true);
-  /// The same for one that a keyboard should reach.
-  void mark_button(std::string_view name, const std::string& label, bool is_enabled = true);
-  /// Names and labels of those that can be pressed, in the order of drawing.
-  const std::vector<std::pair<std::string, std::string>>& buttons() const { return buttons_; }
+  /// The same for one that takes the focus. True when the keyboard has pressed it.
+  [[nodiscard]] bool mark_button(std::string_view name, const std::string& label);
+  /// The same for a text field, which needs Focus::begin_field before it.
+  void mark_field(const std::string& name, const std::string& label);
+  /// The same for something drawn by hand.
+  KeyInput mark_stop(TabStop stop);
+  /// Names and labels of the buttons in view, in the order of drawing.
+  std::vector<std::pair<std::string, std::string>> buttons() const;
   /// Records a part of something drawn by hand.
   void mark(std::string_view name, const Area& area) { controls_[std::string(name)] = {area, true, false}; }
   const Control* find(std::string_view name) const {
@@ -35,9 +40,10 @@ class Marks {
   }
   const std::map<std::string, Control>& all() const { return controls_; }
 
+  Focus focus;
+
  private:
   std::map<std::string, Control> controls_;
-  std::vector<std::pair<std::string, std::string>> buttons_;
 };
 
 }  // namespace lockstep::viz

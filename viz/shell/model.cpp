@@ -94,7 +94,10 @@ void Model::rebuild_axis() {
 }
 
 void Model::go_to(Screen next) {
-  if (next != Screen::run) stop_presenting();
+  if (next != Screen::run) {
+    stop_presenting();
+    shows_course = shows_choose = false;
+  }
   const Screen before = std::exchange(screen, next);
   if (!has_run() || (before != Screen::runs && next != Screen::runs)) return;
   rebuild_axis();
@@ -173,6 +176,9 @@ void Model::show(RecordingPtr next) {
   document = {};
   has_unsaved_edits = false;
   question.reset();
+  menu.clear();
+  if (has_run() && shows_start() && !is_scripted) stop_presenting();  // the user has not asked to present
+  steps_by_hand = steps_by_hand && is_scripted;  // released scripts go on stepping
   tried_fix.reset();
   side_effect.clear();
   ++openings;
@@ -199,7 +205,7 @@ void Model::show(RecordingPtr next) {
   select(std::nullopt);
   set_filter(filter);
   const auto& violations = recording->run.violations;
-  if (violations.empty() || is_presenting)
+  if (violations.empty() || is_presenting || steps_by_hand)
     set_cursor(TrueTime());
   else
     set_cursor_to_fact(violations.front().fact);
@@ -260,7 +266,7 @@ void Model::open_editor() {
   if (!is_editing) return;
   go_to(Screen::run);
   shows_panels = true;
-  is_presenting = false;
+  is_presenting = steps_by_hand = false;
   if (recording) shows_all_lanes = recording->scene.lanes.size() < crowd;
 }
 
@@ -272,9 +278,44 @@ void Model::begin_editing() {
   fit_activity();
 }
 
-void Model::present() {
+bool Model::shows(Pane pane) const {
+  if (is_presenting) return pane == Pane::stage;
+  const std::set<Pane>& open = is_scheduling() ? panes_by_hand_ : panes_;
+  const auto first = std::find_if(open.begin(), open.end(), [this](Pane one) { return can_show(one); });
+  if (first == open.end()) return pane == Pane::timeline;
+  return is_small ? pane == *first : open.contains(pane) && can_show(pane);
+}
+
+void Model::toggle(Pane pane) {
+  const bool hides = !shows_page() && screen == Screen::run && !is_presenting && shows(pane);
+  if (shows_start()) stop_presenting();
+  shows_course = shows_choose = is_presenting = false;
   go_to(Screen::run);
+  std::set<Pane>& open = is_scheduling() ? panes_by_hand_ : panes_;
+  if (is_small) open.clear();
+  if (hides && open.size() > 1)
+    open.erase(pane);
+  else
+    open.insert(pane);
+}
+
+void Model::present() {
   is_presenting = true;
+  shows_course = shows_choose = false;
+  start_opening = 0;
+  if (!is_scheduling()) rewind();
+}
+
+void Model::step_by_hand() {
+  if (shows_start()) set_cursor(TrueTime());
+  stop_presenting();
+  steps_by_hand = shows_panels = true;
+  if (std::exchange(is_editing, false)) shows_all_lanes = false;
+  rewind();
+}
+
+void Model::rewind() {
+  go_to(Screen::run);
   is_playing = false;
   if (!has_run()) return;
   show_end();
@@ -311,6 +352,8 @@ void Model::set_scale(Scale next) {
   if (was_all) return view.fit_all(axis);
   view.begin = axis.position(begin);
   view.end = axis.position(end);
+  // The margin before a squeezed gap stands for a long time.
+  if (view.end > axis.first()) view.begin = std::max(view.begin, axis.first() - (view.end - axis.first()) / 20);
   view.keep_inside(axis);
 }
 
@@ -369,7 +412,7 @@ void Model::find_occurrences() {
 
 void Model::advance(double seconds) {
   if (is_fit_due_ && !is_pointer_down && view == fitted_) fit_activity();
-  if (!is_playing || !has_run() || is_presenting) return;
+  if (!is_playing || !has_run() || (screen == Screen::run && shows(Pane::stage))) return;
   // A screen takes twenty seconds; around a violation four times as long.
   double rate = view.length() / 20 * speed;
   const double here = axis.position(static_cast<double>(cursor.at.ns()));

@@ -6,6 +6,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,6 +18,7 @@
 #include "viz/document/document.hpp"
 #include "viz/editor/fault_edits.hpp"
 #include "viz/lab/lessons.hpp"
+#include "viz/shell/panes.hpp"
 #include "viz/story/picture_names.hpp"
 
 namespace lockstep::viz {
@@ -27,7 +29,7 @@ struct Cursor {
   std::size_t fact = 0;  ///< the last one that has happened; several may share one instant
 };
 
-/// A place in a run that a digit key leads back to.
+/// A place in a run that a script can go back to. View files keep them.
 struct Bookmark {
   TrueTime at{};
   View view;
@@ -115,10 +117,12 @@ struct Model {
   bool shows_all_lanes = false;  ///< also those that are alike, and everybody in a crowd
   bool shows_causes = false;  ///< causal past and future of the selected fact
   bool shows_panels = true;
-  bool shows_more = false;     ///< every tab and tool
+  bool shows_more = false;     ///< every tab
   std::string tab = "story";   ///< the open one, while the editor is closed
-  bool is_presenting = false;  ///< the stage instead of the timeline
-  bool steps_by_hand = false;  ///< on the stage: message by message
+  bool is_presenting = false;  ///< everything but the stage is hidden
+  bool is_small = false;       ///< the window has room for one pane
+  bool is_touch = false;
+  bool steps_by_hand = false;  ///< that tab is open: the cursor goes message by message, and nothing tells what comes later
   std::string sentence;        ///< then: what has just happened
   bool is_puzzle_solved = false;
   std::optional<std::size_t> tried_fix;  ///< the editor's version that is a solved puzzle with one of its fixes
@@ -166,7 +170,7 @@ struct Model {
   std::size_t palette_row = 0;      ///< what Enter chooses
   bool palette_lists_files = false;  ///< instead of the catalogue's pictures
   bool help_is_open = false;
-  std::string odds;    ///< how often other seeds break something, in words; empty: nobody asked
+  std::string menu;    ///< the open one; empty: none
   std::string notice;  ///< one line at the bottom: what the last action did
 
   Signs signs;  ///< what the timeline shows just now
@@ -215,7 +219,15 @@ struct Model {
   void begin_editing();
   /// From the start, unless the user has moved the cursor.
   void present();
-  void stop_presenting() { is_presenting = is_playing = steps_by_hand = false; }
+  /// Likewise.
+  void step_by_hand();
+  /// Also closes the tab for stepping by hand.
+  void stop_presenting() {
+    is_presenting = is_playing = steps_by_hand = false;
+    start_opening = 0;
+  }
+  /// From another screen, it leads to the workspace with this pane. The last pane stays.
+  void toggle(Pane pane);
   /// Moves the cursor to the first violation, and zooms until it can be seen.
   void show_failure();
   /// Nothing tells any more what comes after this fact, until show_end().
@@ -232,7 +244,12 @@ struct Model {
 
   bool has_run() const { return recording != nullptr && recording->fact_count() > 0; }
   const Trace& trace() const { return recording->trace(); }
-  bool is_scheduling() const { return is_presenting && steps_by_hand && has_run() && !is_read_only() && !shows_start(); }
+  bool is_scheduling() const { return steps_by_hand && has_run() && !is_read_only() && !shows_start(); }
+  bool can_show(Pane pane) const { return has_run() && (pane == Pane::timeline || !hides_end()) && (pane != Pane::code || !is_read_only()); }
+  bool shows(Pane pane) const;
+  /// The course or the TTL form, which are not about the open scenario.
+  bool shows_page() const { return shows_course || shows_choose; }
+  bool has_dialog() const { return palette_is_open || help_is_open || shows_recent_work || !menu.empty(); }
   bool shows_start() const { return is_presenting && openings == start_opening; }
   /// The run was read from a file, so nothing can be changed in it.
   bool is_read_only() const { return has_run() && whole_run()->run.is_real; }
@@ -250,7 +267,9 @@ struct Model {
   void rebuild_axis();
   void stand_on(RecordingPtr part);
   void fit_activity();
+  void rewind();
 
+  std::set<Pane> panes_{Pane::timeline}, panes_by_hand_{Pane::stage, Pane::timeline, Pane::code};
   View fitted_;  // the view, as long as the user has not moved it
   bool is_fit_due_ = false;
   bool has_agreed_to_leave_ = false;

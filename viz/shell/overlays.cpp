@@ -10,7 +10,6 @@
 #include "sim/scenario/format/user_lock.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/meter.hpp"
-#include "viz/shell/present_view.hpp"
 #include "viz/shell/stepping.hpp"
 #include "viz/story/doubts.hpp"
 
@@ -44,8 +43,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
       : is_cut_short(*model.recording)
           ? fmt::format("truncated at {} s of {} s: too many events",
                         exports::seconds(model.trace().end().ns(), 3), exports::seconds(scenario.duration.count(), 1))
-          : fmt::format("{}{}{}", model.real.recording ? "simulated: " : "", title_of_lock(scenario.algorithm),
-                        model.odds.empty() ? "" : "; " + model.odds);
+          : fmt::format("{}{}", model.real.recording ? "simulated: " : "", title_of_lock(scenario.algorithm));
   const bool is_narrow = wide < ui.em(48);
   const float side_wide = is_narrow ? 0 : ui.metrics.width(Face::small, side);
   const auto text = [&](Face face, float x, float y, const std::string& words, Colour colour) {
@@ -112,10 +110,25 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
        cut_to(ui.metrics, Face::text, reason.empty() ? scenario.question : "How: " + reason + ".", wide - ui.em(1.4F)),
        reason.empty() ? ui.look.quiet : ui.look.ink);
   ImGui::SetCursorScreenPos({left, y});
-  if (ImGui::InvisibleButton("headline", {std::max(1.0F, wide), ui.em(2.6F)}))
+  if (invisible_button(ui, "headline", words, {wide, ui.em(2.6F)}))
     ui.ask("select.fact", std::to_string(told.fact));
-  ui.mark("headline");
   explain_item(ui, plain_words(model, told) + (reason.empty() ? "" : "\nHow: " + reason + ".") + warnings);
+}
+
+void draw_notice_on_stage(const Model& model, Ui& ui, const Area& stage) {
+  const std::string text = cut_to(ui.metrics, Face::text, model.rerunning.empty() ? model.notice : model.rerunning, stage.width() / 2);
+  ImGui::GetWindowDrawList()->AddText({std::floor(stage.left + (stage.width() - ui.metrics.width(Face::text, text)) / 2), stage.top + ui.em(0.3F)},
+                                      packed(ui.look.quiet), ui.fonts.drawable(text).c_str());
+}
+
+/// What the timeline leaves out.
+static std::string omissions_of(const Model& model) {
+  if (!model.has_run() || model.screen != Screen::run) return "";
+  std::string text = model.matches ? fmt::format("filter \"{}\": {} found    ", model.filter, model.match_count) : "";
+  if (const Folding* const folding = model.shown_folding())
+    if (const auto shown = std::count(folding->is_hidden.begin(), folding->is_hidden.end(), 0); shown < std::ssize(folding->is_hidden))
+      text += fmt::format("{} of {} lanes (V shows all)", shown, folding->is_hidden.size());
+  return text;
 }
 
 void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {
@@ -126,8 +139,8 @@ void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {
     list.AddText(ui.fonts.of(Face::small), ui.fonts.size(Face::small),
                  {std::floor(x), std::floor(area.top + ui.em(0.3F))}, packed(colour), ui.fonts.drawable(words).c_str());
   };
-  std::string right;
-  if (model.speed != 1) right = fmt::format("{}x", model.speed);
+  std::string right = omissions_of(model);
+  if (model.speed != 1) right += fmt::format("    {}x", model.speed);
   const float right_wide = ui.metrics.width(Face::small, right);
   text(area.right - right_wide - ui.em(0.7F), right, ui.look.quiet);
   const std::string& running = model.opening.empty() ? model.rerunning : model.opening;
@@ -157,11 +170,14 @@ void draw_help(const Model& model, Ui& ui, const ActionList& actions, const Area
                ImGuiWindowFlags_NoTitleBar | ImGuiWindowFlags_NoResize | ImGuiWindowFlags_NoMove |
                    ImGuiWindowFlags_NoSavedSettings);
   ui.words("Keys and gestures", Face::title, ui.look.ink);
-  ui.quiet("Esc closes this.");
+  ui.focus().begin_dialog();
+  ImGui::SameLine();
+  if (button(ui, "help/close", "Close (Esc)")) ui.ask("help.toggle");
+  if (compat::is_pressed(Key::down, true)) ImGui::SetScrollY(ImGui::GetScrollY() + ui.em(3));
+  if (compat::is_pressed(Key::up, true)) ImGui::SetScrollY(ImGui::GetScrollY() - ui.em(3));
   if (ImGui::BeginTable("##keys", 3, ImGuiTableFlags_RowBg | ImGuiTableFlags_SizingStretchProp)) {
     for (const Action& action : actions.all()) {
-      if ((action.keys.empty() && action.gesture.empty()) || action.name.substr(0, 9) == "bookmark.") continue;
-      if (model.is_presenting && !PresentView::has_key_for(action)) continue;
+      if ((action.keys.empty() && action.gesture.empty()) || !has_keys_now(action, model)) continue;
       ImGui::TableNextRow();
       ImGui::TableNextColumn();
       ui.words(action.title, Face::small, ui.look.ink);
@@ -171,13 +187,6 @@ void draw_help(const Model& model, Ui& ui, const ActionList& actions, const Area
       ui.words(keys, Face::mono, ui.look.past);
       ImGui::TableNextColumn();
       ui.quiet(action.gesture);
-    }
-    if (!model.is_presenting) {
-      ImGui::TableNextRow();
-      ImGui::TableNextColumn();
-      ui.words("Go to a bookmark; with Ctrl: set it", Face::small, ui.look.ink);
-      ImGui::TableNextColumn();
-      ui.words("0 .. 9", Face::mono, ui.look.past);
     }
     ImGui::EndTable();
   }

@@ -84,11 +84,12 @@ std::optional<std::size_t> draw_palette_rows(Model& model, Ui& ui, const std::ve
     const ImVec2 at = ImGui::GetCursorScreenPos();
     const float right = at.x + ImGui::GetContentRegionAvail().x - ui.em(0.3F);
     ImGui::PushID(static_cast<int>(i));
-    if (ImGui::Selectable("##row", i == model.palette_row)) clicked = i;
+    if (ImGui::Selectable("##row", i == model.palette_row, 0, {0, ui.touch_height})) clicked = i;
     ImGui::PopID();
     if (i == model.palette_row && i != before) ImGui::SetScrollHereY();
     if (!ImGui::IsItemVisible()) continue;
-    ui.mark("palette/" + (offer.argument.empty() ? offer.action : offer.label));
+    if (ui.marks.mark_button("palette/" + (offer.argument.empty() ? offer.action : offer.label), offer.label))
+      clicked = i;
     list.AddText(at, packed(ui.look.ink), ui.fonts.drawable(offer.label).c_str());
     const float detail_left = std::max(at.x + ui.metrics.width(Face::text, offer.label) + ui.em(),
                                        right - ui.metrics.width(Face::small, offer.detail));
@@ -98,11 +99,9 @@ std::optional<std::size_t> draw_palette_rows(Model& model, Ui& ui, const std::ve
   return clicked;
 }
 
-/// The button that toggles the palette closes it by itself.
-bool is_click_beside_palette(const Ui& ui) {
-  const Control* toggle = ui.marks.find("palette");
+bool is_click_beside_palette() {
   const ImVec2 corner = ImGui::GetWindowPos(), size = ImGui::GetWindowSize();
-  return ImGui::IsMouseClicked(ImGuiMouseButton_Left) && (toggle == nullptr || !toggle->is_hovered) &&
+  return ImGui::IsMouseClicked(ImGuiMouseButton_Left) &&
          !ImGui::IsMouseHoveringRect(corner, {corner.x + size.x, corner.y + size.y}, false);
 }
 
@@ -148,6 +147,9 @@ void draw_other_forms(Model& model, Ui& ui) {
   beside(ui, "A puzzle");
   offer("lab/save-puzzle", "A puzzle", "Without its faults, for a student to cause this failure by hand",
         "puzzle.save");
+  if (model.screen != Screen::run) return;
+  beside(ui, "The timeline as SVG");
+  offer("lab/save-svg", "The timeline as SVG", "A figure for a slide or a paper (Ctrl+Shift+E)", "export.svg");
 }
 
 void draw_file_choices(Model& model, Ui& ui) {
@@ -223,6 +225,7 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
                    ImGuiWindowFlags_NoSavedSettings);
   ImGui::PopStyleColor();
   ImGui::PopStyleVar();
+  ui.focus().begin_dialog();
   if (asking != nullptr) ui.words(asking->title, Face::strong, ui.look.ink);
   if (opens) draw_file_choices(model, ui);
   if (asks_to_discard) ui.words("The open scenario has edits that are not saved.");
@@ -236,11 +239,13 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
                            : has_list        ? "search"
                                              : asking->argument_hint;
   ImGui::SetNextItemWidth(-1);
+  ui.focus().begin_field("palette/text");
   const bool is_entered =
-      asks_to_discard ? compat::is_pressed(Key::enter, false)
-                      : ImGui::InputTextWithHint(("##text" + std::to_string(use)).c_str(), hint.c_str(), text.data(),
-                                                 text.size(), ImGuiInputTextFlags_EnterReturnsTrue);
-  if (!asks_to_discard) ui.mark("palette/text");
+      asks_to_discard
+          ? compat::is_pressed(Key::enter, false) && !ui.focus().is_pressing() && !ImGui::IsWindowAppearing()
+          : ImGui::InputTextWithHint(("##text" + std::to_string(use)).c_str(), hint.c_str(), text.data(), text.size(),
+                                     ImGuiInputTextFlags_EnterReturnsTrue);
+  if (!asks_to_discard) ui.marks.mark_field("palette/text", hint);
   const bool is_changed = model.palette_text != text.data();
   if (is_changed) model.palette_row = 0;
   model.palette_text = text.data();
@@ -261,7 +266,7 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
   } else if (const std::optional<std::string> file = gallery.draw(model, ui)) {
     take_offer(model, ui, actions, {.action = "file.open", .argument = *file});
   }
-  if (is_click_beside_palette(ui)) model.palette_is_open = false;
+  if (is_click_beside_palette()) model.palette_is_open = false;
   ImGui::End();
   if (shows_gallery) return;
   if (clicked || (is_entered && !rows.empty()))

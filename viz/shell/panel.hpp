@@ -6,10 +6,11 @@
 //   - add actions of its own in `add_actions`; they are in the palette, in scripts and in the table of keys at once
 //   - look for a new recording, or for what its own thread has finished, in `pump`, which runs between two frames
 //   - give every control a name: `ui.mark("lab/ttl")` right after it. Names are "panel/control"; tests and scripts
-//     click on them
+//     click on them. The controls of controls.hpp do so themselves, and take the keyboard's focus
 // and it keeps off statics, the real clock and files: what needs a file is wished for in Model::wishes.
 #pragma once
 
+#include <algorithm>
 #include <string_view>
 
 #include "viz/shell/actions.hpp"
@@ -27,7 +28,11 @@ struct Ui {
   Marks& marks;
   Outbox& outbox;
   float wrap_at = 0;  ///< where words wrap: 0 at the panel's edge, else so many pixels wide (in tooltips)
+  float touch_height = 0;             ///< the least of a control, for a finger; 0 for a mouse
+  std::string* transcript = nullptr;  ///< if set, words are also added to it, a line each
 
+  Focus& focus() { return marks.focus; }
+  float touchable(float height) const { return std::max(height, touch_height); }
   float em(float part = 1) const { return fonts.em() * part; }
   void mark(std::string_view name, bool is_enabled = true) { marks.mark(name, is_enabled); }
   void ask(std::string_view action, std::string argument = "") { outbox.ask(action, std::move(argument)); }

@@ -7,12 +7,24 @@
 #include <set>
 
 #include "viz/shell/draw_sheet.hpp"
+#include "viz/shell/fault_handles.hpp"
 #include "viz/story/doubts.hpp"
 
 namespace lockstep::viz {
 namespace {
 
 constexpr double step_is_over = 1e9;  // seconds
+
+/// Without the thin timeline, and with a smaller caption.
+stage::Screen screen_in_pane(stage::StageInput input, const stage::Caption& caption, float em) {
+  const Area all = input.area.grown(-0.4F * em), words{all.left, all.bottom - 2.6F * em, all.right, all.bottom};
+  input.area = {all.left, all.top, std::max(all.left + em, all.right), std::max(all.top + em, words.top)};
+  Sheet sheet;
+  stage::Stage drawn = stage::draw_stage(sheet, input);
+  stage::write_paragraph({sheet, 0.8F * em}, words, caption.is_page ? caption.detail : caption.text, 1.25F * em,
+                         caption.tone == Tone::danger ? input.look.danger_text : input.look.ink);
+  return {std::move(sheet), std::move(drawn), {}};
+}
 
 }  // namespace
 
@@ -21,38 +33,54 @@ void PresentView::add_actions(ActionList& list) {
             .title = "Present: the stage fills the window",
             .keys = {"F2"},
             .run = [](Model& model, const std::string&) {
-              model.is_presenting ? model.stop_presenting() : model.present();
+              // In released scripts it leads from the first screen, and from stepping by hand, to the timeline.
+              if (model.is_scripted && (model.is_presenting || model.is_scheduling())) return model.stop_presenting();
+              if (!model.is_presenting || model.shows_start() || model.shows_page()) return model.present();
+              model.is_presenting = model.is_playing = false;
             }});
-  const auto add = [&](const char* name, const char* title, const char* keys, auto where, bool moves = false) {
-    list.add({.name = name, .title = title, .gesture = keys, .run = [=, this](Model& model, const std::string&) {
-                if (!model.has_run()) return;
-                model.is_presenting = true;
-                model.is_playing = false;
-                follow(model);
-                go_to(model, where(model), moves);
-              }});
+  list.add_unlisted({.name = "present.stop",
+                     .title = "Stop presenting",
+                     .keys = {"Esc"},
+                     .run = [](Model& model, const std::string&) { model.is_presenting = model.is_playing = false; },
+                     .scope = KeyScope::presenting});
+  const auto add = [&](const char* name, const char* title, const std::vector<std::string>& keys, auto where,
+                       bool moves = false) {
+    list.add({.name = name,
+              .title = title,
+              .keys = keys,
+              .run =
+                  [=, this](Model& model, const std::string&) {
+                    if (!model.has_run()) return;
+                    if (!model.shows(Pane::stage)) model.is_presenting = true;
+                    model.is_playing = false;
+                    follow(model);
+                    go_to(model, where(model), moves);
+                  },
+              .scope = KeyScope::presenting});
   };
   add(
-      "present.next", "Present the next step", "presenting: Right, PageDown",
+      "present.next", "Present the next step", {"Right", "PageDown", "Down", "Enter", "J"},
       [this](const Model& model) { return steps_before(model) + 1; }, true);
-  add("present.previous", "Present the previous step", "presenting: Left, PageUp",
+  add("present.previous", "Present the previous step", {"Left", "PageUp", "Up", "Backspace", "K"},
       [this](const Model& model) { return steps_before(model) - (moment_.value_or(0) > 0 && !shows_lesson_ ? 1 : 0); });
-  add("present.first", "Present from the start", "presenting: Home", [](const Model&) { return std::size_t{0}; });
-  add("present.last", "Present the verdict", "presenting: End", [this](const Model&) { return run_->steps.size(); });
-  add("present.failure", "Present the failure, and then the first of each other kind", "",
+  add("present.first", "Present from the start", {"Home"}, [](const Model&) { return std::size_t{0}; });
+  add("present.last", "Present the verdict", {"End"}, [this](const Model&) { return run_->steps.size(); });
+  add("present.failure", "Present the failure, and then the first of each other kind", {},
       [this](const Model& model) { return next_failure(model); });
-  add("present.cause", "Present the cause, then the failure, then the first of each other kind", "presenting: N",
+  add("present.cause", "Present the cause, then the failure, then the first of each other kind", {"N"},
       [this](const Model& model) {
         return steps_before(model) < run_->causing_moment() ? run_->causing_moment() : next_failure(model);
       });
   list.add({.name = "present.all-steps",
             .title = "Present every step, or only the story",
-            .gesture = "presenting: A",
-            .run = [](Model& model, const std::string&) { model.shows_all_steps = !model.shows_all_steps; }});
+            .keys = {"A"},
+            .run = [](Model& model, const std::string&) { model.shows_all_steps = !model.shows_all_steps; },
+            .scope = KeyScope::presenting});
   list.add({.name = "window.full-screen",
             .title = "Full screen",
-            .gesture = "presenting: F",
-            .run = [](Model& model, const std::string&) { model.host_request = "full-screen"; }});
+            .keys = {"F"},
+            .run = [](Model& model, const std::string&) { model.host_request = "full-screen"; },
+            .scope = KeyScope::presenting});
 }
 
 std::size_t PresentView::next_failure(const Model& model) const {
@@ -67,41 +95,10 @@ std::size_t PresentView::next_failure(const Model& model) const {
   return first;
 }
 
-bool PresentView::has_key_for(const Action& action) {
-  return action.name.starts_with("present.") || action.name == "window.full-screen" ||
-         (!action.name.starts_with("cursor.") && std::any_of(action.keys.begin(), action.keys.end(), [](auto& key) {
-           return action_of(chord_named(key)).empty();
-         }));
-}
-
 std::string PresentView::text() const {
   if (!screen_) return "";
   return caption_.text + '\n' + (caption_.detail.empty() ? "" : caption_.detail + '\n') +
          description_of(screen_->stage.snapshot) + '\n';
-}
-
-std::string_view PresentView::action_of(Chord chord, bool is_by_hand) {
-  const Key key = chord.key;
-  if (is_by_hand) {
-    const std::string_view usual = action_of(chord);
-    for (const std::string_view own : {"schedule.next", "schedule.previous", "schedule.first", "schedule.last"})
-      if (usual.ends_with(own.substr(own.find('.')))) return own;
-    return usual == "present.cause" ? "schedule.skip" : key == Key::escape || key == Key::space ? "-" : usual;
-  }
-  if (chord.modifiers.ctrl || key == Key::f1 || key == Key::f2 || key == Key::slash || key == letter('L') ||
-      key == Key::space || key == Key::left_bracket || key == Key::right_bracket)
-    return "";
-  if (key == Key::right || key == Key::page_down || key == Key::down || key == Key::enter || key == letter('J'))
-    return "present.next";
-  if (key == Key::left || key == Key::page_up || key == Key::up || key == Key::backspace || key == letter('K'))
-    return "present.previous";
-  return key == Key::home     ? "present.first"
-         : key == Key::end    ? "present.last"
-         : key == letter('N') ? "present.cause"
-         : key == letter('A') ? "present.all-steps"
-         : key == letter('F') ? "window.full-screen"
-         : key == Key::escape ? "present.toggle"
-                              : "-";  // a clicker's other buttons send F5, "." or B
 }
 
 void PresentView::follow(Model& model) {
@@ -149,6 +146,9 @@ void PresentView::go_to(Model& model, std::size_t moment, bool moves) {
   moment_ = moment;
   model.cursor = {run_->moments[moment].at, run_->moments[moment].fact};
   cursor_ = model.cursor.at;
+  if (const double at = model.axis.position(static_cast<double>(cursor_.ns()));
+      !model.is_presenting && (at < model.view.begin || at > model.view.end))
+    model.view.reveal(model.axis, at);
 }
 
 stage::Transition PresentView::transition(const Model& model) const {
@@ -194,7 +194,7 @@ stage::Caption PresentView::caption(const Model& model) const {
   return {fmt::format("Earlier, at {}: {}", stage::length_text(step.end.since_zero()), step.text), step.tone};
 }
 
-std::vector<LiveFault> PresentView::faults_for(const stage::Target& target, const Model& model) const {
+std::optional<LiveFault> PresentView::fault_for(const stage::Target& target, const Model& model) const {
   const stage::Box& box = run_->cast.boxes[target.box];
   const stage::Snapshot& snapshot = screen_->stage.snapshot;
   const auto names_in = [&](const stage::Box& of) {
@@ -212,57 +212,59 @@ std::vector<LiveFault> PresentView::faults_for(const stage::Target& target, cons
     const bool is_broken = std::any_of(snapshot.link_faults.begin(), snapshot.link_faults.end(), [&](auto& fault) {
       return std::min(fault.from, fault.to) == target.box && std::max(fault.from, fault.to) == target.other;
     });
-    return {{is_broken ? "heal" : "cut", at, names_in(box), names_in(run_->cast.boxes[target.other])}};
+    return LiveFault{is_broken ? "heal" : "cut", at, names_in(box), names_in(run_->cast.boxes[target.other])};
   }
   const stage::BoxState& state = snapshot.boxes[target.box];
   // Of a group, a holder.
   const auto member = static_cast<std::size_t>(std::find(state.dots.begin(), state.dots.end(), stage::Dot::inside) -
                                                state.dots.begin());
   if (member == box.members.size()) return {};
-  std::vector<const char*> kinds = {"crash", "pause", "isolate", "clock", "clock-back"};
-  if (box.role == Role::client) std::swap(kinds[0], kinds[1]);
-  if (state.halt != stage::Halt::none) kinds = {"end"};
-  if (target.part == stage::Target::Part::clock) kinds = {"clock", "clock-back"};
-  std::vector<LiveFault> faults;
-  for (const char* kind : kinds)
-    faults.push_back({kind, at, {std::string(model.trace().name_of(box.members[member]))}});
-  return faults;
+  const char* const kind = target.part == stage::Target::Part::clock ? "clock"
+                           : state.halt != stage::Halt::none         ? "end"
+                           : box.role == Role::client                ? "pause"
+                                                                     : "crash";
+  return LiveFault{kind, at, {std::string(model.trace().name_of(box.members[member]))}};
+}
+
+void PresentView::stop_at(Model& model, Duration at) {
+  model.is_playing = false;
+  model.set_cursor(TrueTime(at));
+  cursor_ = model.cursor.at;
+  seconds_on_step_ = step_is_over;
 }
 
 void PresentView::inject(Model& model, Ui& ui, const LiveFault& fault) {
-  model.is_playing = false;
-  model.set_cursor(TrueTime(fault.at));
-  cursor_ = model.cursor.at;
-  seconds_on_step_ = step_is_over;
+  stop_at(model, fault.at);
   ui.ask("fault.live", fault.argument());
 }
 
+void PresentView::open_menu(Model& model, Ui& ui, const LiveFault& fault) {
+  stop_at(model, fault.at);
+  ui.ask("hand.open", fmt::format("{} {}", fault.at.count(), fault.processes.front()));
+}
+
+void PresentView::take_drop(Model& model, Ui& ui, Point pointer) {
+  const std::vector<Area>& boxes = screen_->stage.layout.boxes;
+  for (std::size_t i = 0; i < boxes.size(); ++i)
+    if (const auto fault = boxes[i].contains(pointer) ? fault_for({.box = i}, model) : std::nullopt)
+      if (take_dropped_fault(ui, boxes[i], fault->processes.front(), fault->at)) stop_at(model, fault->at);
+}
+
 void PresentView::take_clicks(Model& model, Ui& ui) {
-  const Scenario& scenario = model.recording->scenario;
   const std::optional<stage::Target> target = screen_->stage.pointed_at;
   if (const ImVec2 moved = ImGui::GetIO().MouseDelta; moved.x != 0 || moved.y != 0)
     pointer_moved_at_ = ImGui::GetTime();
-  if (const std::vector<LiveFault> faults = target ? faults_for(*target, model) : std::vector<LiveFault>();
-      !faults.empty()) {
-    ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    // A pointer that is left there must not cover the stage.
-    if (ImGui::GetTime() - pointer_moved_at_ < 4)
-      ImGui::SetTooltip("%s%s", describe_live_fault(faults.front(), scenario).c_str(),
-                        faults.size() > 1 ? "\nRight-click: other faults" : "");
-    if (ImGui::IsItemDeactivated() && ImGui::IsMouseReleased(ImGuiMouseButton_Left)) inject(model, ui, faults.front());
-    if (ImGui::IsItemDeactivated() && ImGui::IsMouseReleased(ImGuiMouseButton_Right)) {
-      menu_ = faults;
-      model.is_playing = false;
-      ImGui::OpenPopup("faults");
-    }
-  }
-  if (!ImGui::BeginPopup("faults")) return menu_.clear();
-  if (menu_.empty()) ImGui::CloseCurrentPopup();
-  for (const LiveFault& fault : menu_) {
-    if (ImGui::Selectable(describe_live_fault(fault, scenario).c_str())) inject(model, ui, fault);
-    ui.mark("stage/menu/" + fault.kind);
-  }
-  ImGui::EndPopup();
+  const std::optional<LiveFault> fault = target ? fault_for(*target, model) : std::nullopt;
+  if (!fault) return;
+  const bool has_menu = fault->others.empty();
+  ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+  // A pointer that is left there must not cover the stage.
+  if (ImGui::GetTime() - pointer_moved_at_ < 4)
+    ImGui::SetTooltip("%s%s", describe_live_fault(*fault, model.recording->scenario).c_str(),
+                      has_menu ? "\nRight-click: other faults" : "");
+  if (!ImGui::IsItemDeactivated()) return;
+  if (ImGui::IsMouseReleased(ImGuiMouseButton_Left)) inject(model, ui, *fault);
+  if (ImGui::IsMouseReleased(ImGuiMouseButton_Right) && has_menu) open_menu(model, ui, *fault);
 }
 
 void PresentView::take_drags(Model& model, Ui& ui, Point pointer) {
@@ -306,16 +308,28 @@ void PresentView::take_drags(Model& model, Ui& ui, Point pointer) {
   grip_.reset();
 }
 
-void PresentView::mark_controls(Ui& ui) const {
+void PresentView::mark_controls(Model& model, Ui& ui) {
   const stage::StageLayout& layout = screen_->stage.layout;
   const std::vector<stage::BoxState>& boxes = screen_->stage.snapshot.boxes;
   const auto around = [](Point at) { return Area{at.x, at.y, at.x, at.y}.grown(1); };
+  const auto pressed = [&](TabStop stop, const stage::Target& target) {
+    ui.marks.mark(stop.name, stop.area);
+    return !model.is_read_only() && ui.focus().add(std::move(stop)).is_pressed ? fault_for(target, model)
+                                                                               : std::nullopt;
+  };
   for (std::size_t i = 0; i < boxes.size(); ++i) {
-    ui.marks.mark("stage/" + boxes[i].name, layout.boxes[i]);
+    if (const auto fault =
+            pressed({"stage/" + boxes[i].name, "Faults of " + boxes[i].name, layout.boxes[i]}, {.box = i}))
+      open_menu(model, ui, *fault);
     ui.marks.mark("stage/clock/" + boxes[i].name, around(layout.clock_of(i)));
   }
-  for (const auto& [a, b] : run_->cast.links)
-    ui.marks.mark(fmt::format("stage/link/{}/{}", boxes[a].name, boxes[b].name), around(layout.curve(a, b).at(0.41F)));
+  for (const auto& [a, b] : run_->cast.links) {
+    TabStop link{fmt::format("stage/link/{}/{}", boxes[a].name, boxes[b].name),
+                 fmt::format("Cut or heal the link between {} and {}", boxes[a].name, boxes[b].name),
+                 around(layout.curve(a, b).at(0.41F)).grown(ui.em(0.4F))};
+    if (const auto fault = pressed(std::move(link), {stage::Target::Part::link, a, b})) inject(model, ui, *fault);
+  }
+  if (!model.is_presenting) return;
   ui.marks.mark("stage/timeline", screen_->scrubber.track);
   for (std::size_t i = 0; i < screen_->scrubber.faults.size(); ++i)
     ui.marks.mark(fmt::format("stage/fault/{}", i), screen_->scrubber.faults[i].area);
@@ -332,19 +346,22 @@ void PresentView::draw(Model& model, Ui& ui, const Area& area, double seconds) {
   const Point pointer{ImGui::GetIO().MousePos.x, ImGui::GetIO().MousePos.y};
   const stage::Transition now = transition(model);
   caption_ = caption(model);
-  screen_ = stage::draw_screen(
-      {.transition = now,
-       .progress = seconds_on_step_ / (now.seconds() + 1e-3),
-       .area = area,
-       .look = ui.look,
-       .is_live = !model.is_read_only(),
-       .pointer = ImGui::IsItemHovered() && !grip_ && !model.is_read_only() ? std::optional(pointer) : std::nullopt,
-       .smallest = stage::smallest_line(area, ui.fonts.scale())},
-      caption_, grip_ ? grip_->scale.end : std::max(stage::scrubber_end(*model.recording), now.run->moments.back().at),
-      grip_ && grip_->bar);
+  const stage::StageInput input{
+      .transition = now,
+      .progress = seconds_on_step_ / (now.seconds() + 1e-3),
+      .area = area,
+      .look = ui.look,
+      .is_live = !model.is_read_only(),
+      .pointer = ImGui::IsItemHovered() && !grip_ && !model.is_read_only() ? std::optional(pointer) : std::nullopt,
+      .smallest = stage::smallest_line(area, ui.fonts.scale())};
+  const TrueTime end =
+      grip_ ? grip_->scale.end : std::max(stage::scrubber_end(*model.recording), now.run->moments.back().at);
+  screen_ = model.is_presenting ? stage::draw_screen(input, caption_, end, grip_ && grip_->bar)
+                                : screen_in_pane(input, caption_, ui.em());
   draw_sheet(screen_->sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
-  mark_controls(ui);
-  take_drags(model, ui, pointer);
+  mark_controls(model, ui);
+  if (model.is_presenting) take_drags(model, ui, pointer);
+  take_drop(model, ui, pointer);
   take_clicks(model, ui);
 }
 

@@ -1,5 +1,5 @@
-// Presenting: the stage fills the window, and a click on it injects a fault. The model's cursor follows the steps, so a
-// link leads to the same one.
+// The stage of a whole run, as a pane or filling the window. A click on it injects a fault. The model's cursor follows
+// its steps, so the other panes and a link show the same moment.
 #pragma once
 
 #include <memory>
@@ -15,13 +15,6 @@ namespace lockstep::viz {
 class PresentView {
  public:
   void add_actions(ActionList& list);
-  /// The action of a key while presenting; empty: it has its usual one, "-": none.
-  static std::string_view action_of(Chord chord, bool is_by_hand = false);
-
-  /// Whether the action has a key while presenting.
-  static bool has_key_for(const Action& action);
-  /// False: the menu of faults is not open.
-  bool close_menu() { return !std::exchange(menu_, {}).empty(); }
   /// Needs: the model has a run.
   void draw(Model& model, Ui& ui, const Area& area, double seconds);
   bool is_moving() const;
@@ -50,12 +43,15 @@ class PresentView {
   stage::Transition transition(const Model& model) const;
   stage::Caption caption(const Model& model) const;
 
-  /// The first is that of a left click.
-  std::vector<LiveFault> faults_for(const stage::Target& target, const Model& model) const;
+  /// That of a click.
+  std::optional<LiveFault> fault_for(const stage::Target& target, const Model& model) const;
   void inject(Model& model, Ui& ui, const LiveFault& fault);
+  void stop_at(Model& model, Duration at);
+  void open_menu(Model& model, Ui& ui, const LiveFault& fault);
+  void take_drop(Model& model, Ui& ui, Point pointer);
   void take_clicks(Model& model, Ui& ui);
   void take_drags(Model& model, Ui& ui, Point pointer);
-  void mark_controls(Ui& ui) const;
+  void mark_controls(Model& model, Ui& ui);
 
   std::shared_ptr<const stage::Walkthrough> run_;
   std::string path_;                   // of its scenario
@@ -68,7 +64,6 @@ class PresentView {
   std::optional<stage::Screen> screen_;
   stage::Caption caption_;
   std::optional<Grip> grip_;
-  std::vector<LiveFault> menu_;
 };
 
 }  // namespace lockstep::viz

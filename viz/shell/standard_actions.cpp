@@ -5,7 +5,6 @@
 #include <cmath>
 #include <cstdlib>
 
-#include "sim/analysis/index/wording.hpp"
 #include "viz/lab/background.hpp"
 #include "viz/shell/actions.hpp"
 #include "viz/shell/palette.hpp"
@@ -216,6 +215,10 @@ void add_cursor(ActionList& list) {
             "",
             [](Model& m, const std::string&) { go_to_fact(m, previous_violation(m), "no earlier violation"); },
             ""});
+  list.add_unlisted({.name = "cursor.failure", .title = "Next violation, or else the first", .run = [](Model& m, const std::string&) {
+                       if (m.has_run() && !m.recording->run.violations.empty())
+                         go_to_fact(m, next_violation(m).value_or(m.recording->run.violations.front().fact), "");
+                     }});
   list.add({"cursor.begin",
             "Cursor to the beginning",
             {"Ctrl+Home"},
@@ -247,7 +250,8 @@ void add_cursor(ActionList& list) {
             {"Esc"},
             "click beside the lanes",
             [](Model& m, const std::string&) {
-              if (m.palette_is_open || m.help_is_open || m.shows_recent_work) {
+              if (m.has_dialog()) {
+                m.menu.clear();
                 m.palette_is_open = m.help_is_open = m.shows_recent_work = false;
                 return;
               }
@@ -290,7 +294,7 @@ void add_cursor(ActionList& list) {
             "",
             [](Model& m, const std::string&) {
               m.is_playing = m.has_run() && !m.is_playing;
-              if (m.is_playing && m.cursor.at.ns() >= (m.is_presenting ? m.recording->scene.last_act : m.recording->trace().end().ns())) m.set_cursor(TrueTime());
+              if (m.is_playing && m.cursor.at.ns() >= (m.shows(Pane::stage) ? m.recording->scene.last_act : m.recording->trace().end().ns())) m.set_cursor(TrueTime());
             },
             ""});
   list.add({"play.slower",
@@ -358,7 +362,7 @@ void add_looks(ActionList& list) {
             "",
             [](Model& m, const std::string&) { m.shows_panels = !m.shows_panels; },
             ""});
-  list.add({"more.toggle", "Show or hide further tabs and tools", {}, "", [](Model& m, const std::string&) { m.shows_more = !m.shows_more; }, ""});
+  list.add({"more.toggle", "Show or hide the tabs Events, Verdicts and Legend", {}, "", [](Model& m, const std::string&) { m.shows_more = !m.shows_more; }, ""});
   list.add({"theme.toggle",
             "Dark or light theme",
             {"L"},
@@ -396,37 +400,6 @@ void add_looks(ActionList& list) {
             ""});
 }
 
-void add_bookmarks(ActionList& list) {
-  for (int digit = 0; digit <= 9; ++digit) {
-    const auto place = static_cast<std::size_t>(digit);
-    list.add_unlisted({fmt::format("bookmark.go-{}", digit),
-              fmt::format("Go to bookmark {}", digit),
-              {std::to_string(digit)},
-              "",
-              [place, digit](Model& m, const std::string&) {
-                if (!m.bookmarks[place]) {
-                  m.notice = fmt::format("no bookmark {} yet: Ctrl+{} sets it", digit, digit);
-                  return;
-                }
-                m.set_scale(m.bookmarks[place]->scale);
-                m.view = m.bookmarks[place]->view;
-                m.view.keep_inside(m.axis);
-                m.set_cursor(m.bookmarks[place]->at);
-              },
-              ""});
-    list.add_unlisted({fmt::format("bookmark.set-{}", digit),
-              fmt::format("Set bookmark {}", digit),
-              {fmt::format("Ctrl+{}", digit)},
-              "",
-              [place, digit](Model& m, const std::string&) {
-                if (!m.has_run()) return;
-                m.bookmarks[place] = Bookmark{m.cursor.at, m.view, m.scale};
-                m.notice = fmt::format("bookmark {} at {} s", digit, exports::seconds(m.cursor.at.ns(), 6));
-              },
-              ""});
-  }
-}
-
 void add_files(ActionList& list) {
   const auto wish = [](Wish::Action kind) {
     return [kind](Model& m, const std::string& a) { m.wishes.push_back({kind, a}); };
@@ -461,7 +434,6 @@ void add_standard_actions(ActionList& list) {
   add_cursor(list);
   add_looks(list);
   add_files(list);
-  add_bookmarks(list);
 }
 
 }  // namespace lockstep::viz

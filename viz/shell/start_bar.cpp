@@ -9,6 +9,7 @@
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/user_lock.hpp"
 #include "sim/teach/stage/pen.hpp"
+#include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"
 
 namespace lockstep::viz {
@@ -17,6 +18,7 @@ void add_start_actions(ActionList& list) {
   list.add({.name = "start.open", .title = "The start screen", .run = [](Model& model, const std::string&) {
               const std::optional<std::string> file = story_named("redlock-pause-after-check", model.catalogue);
               if (!file) return;
+              model.go_to(Screen::run);
               model.is_presenting = true;
               model.steps_by_hand = false;
               model.start_opening = model.openings + 1;
@@ -47,11 +49,10 @@ static void draw_start_bar(Ui& ui, const Area& area, bool has_two_rows) {
     const Area card{at.x, at.y + gap / 2, at.x + wide, at.y + high - gap};
     at.x += wide + gap;
     ImGui::SetCursorScreenPos({card.left, card.top});
-    if (ImGui::InvisibleButton(way.mark, {std::max(1.0F, wide), std::max(1.0F, card.height())})) {
+    if (invisible_button(ui, way.mark, way.title, {wide, card.height()})) {
       ui.ask(way.action);
       if (way.then != nullptr) ui.ask(way.then);
     }
-    ui.mark(way.mark);
     sheet.fill(card, mixed(ui.look.raised, ui.look.past, ImGui::IsItemHovered() ? 0.4 : 0.2), gap);
     const Area words = card.grown(-0.8F * gap);
     stage::write({sheet}, {words.left, words.top, words.right, words.top + 3.8F * gap}, {way.title}, Face::strong,

@@ -39,6 +39,7 @@ std::string Errands::open_course(const std::string& folder) {
     app_.course().open(std::move(*read.course), progress_);
   }
   model.shows_course = model.has_seen_course = true;
+  model.shows_choose = false;
   return "";
 }
 

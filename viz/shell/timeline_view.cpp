@@ -25,6 +25,7 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
                             .scroll = model.scroll * ui.em(),
                             .own_time = model.own_time,
                             .details = model.shows_details,
+                            .overview = !model.steps_by_hand && area.height() > ui.em(18),
                             .cursor = model.cursor.at,
                             .selected = model.selected,
                             .pointed_at = pointed_at_,
@@ -44,15 +45,22 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
   };
   ui.marks.mark("timeline/plot", shifted({picture_.layout.plot.left, picture_.layout.lanes.top,
                                           picture_.layout.plot.right, picture_.layout.lanes.bottom}));
-  ui.marks.mark("timeline/ruler", shifted(picture_.layout.ruler));
+  const double cursor = model.axis.position(static_cast<double>(model.cursor.at.ns()));
+  if (const int step = ui.marks.mark_stop({.name = "timeline/ruler", .label = "Cursor", .area = shifted(picture_.layout.ruler), .kind = TabStop::Kind::slider,
+                                           .value = time_words(model, model.cursor.at), .position = (cursor - model.axis.first()) / model.axis.length()}).step)
+    ui.ask("cursor.set", std::to_string(std::llround(std::max(0.0, model.axis.time(cursor + step * model.view.length() / 50)))));
   ui.marks.mark("timeline/overview", shifted(picture_.layout.overview));
   ui.marks.mark("timeline/strips", shifted({0, picture_.layout.strips.top, picture_.layout.plot.right,
                                             picture_.layout.strips.bottom}));
   for (std::size_t i = 0; i < picture_.layout.boxes.size() && i < 64; ++i) {
     if (input.is_hidden(i)) continue;
     const LaneBox& box = picture_.layout.boxes[i];
-    ui.marks.mark(fmt::format("lane/{}", model.trace().name_of(model.recording->scene.lanes[i].process)),
-                  shifted({0, box.top, picture_.layout.names.right, box.bottom}));
+    const std::string name(model.trace().name_of(model.recording->scene.lanes[i].process));
+    const Area label = shifted({0, box.top, picture_.layout.names.right, box.bottom});
+    ui.marks.mark("lane/" + name, label);
+    if (!model.is_read_only() && box.life >= picture_.layout.lanes.top && box.life <= picture_.layout.lanes.bottom &&
+        ui.focus().add({"lane/" + name, "Faults of " + name, label.grown(-2)}).is_pressed)
+      ui.ask("hand.open", fmt::format("{} {}", model.cursor.at.ns(), name));
   }
   const Point origin{area.left, area.top}, pointer{ImGui::GetIO().MousePos.x - area.left, ImGui::GetIO().MousePos.y - area.top};
   if (fault_handles_.draw(model, ui, picture_.layout, picture_.hits, origin, !message_handles_.covers(pointer)) ||

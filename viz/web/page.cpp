@@ -9,6 +9,7 @@
 #include "sim/scenario/format/lessons.hpp"
 #include "sim/scenario/link/link.hpp"
 #include "viz/headless/rasteriser.hpp"
+#include "viz/shell/accessibility.hpp"
 #include "viz/shell/redraw.hpp"
 #include "viz/web/browser.hpp"
 
@@ -97,14 +98,11 @@ std::string BrowserPage::status() {
     status["isOfCatalogue"] =
         model.shown_path.starts_with(catalogue) || model.shown_path.starts_with(experiments_beside(catalogue));
   }
-  if (model.is_presenting) status["sentence"] = model.is_scheduling() ? model.sentence : app_.presenter().sentence();
+  if (model.is_presenting || model.is_scheduling())
+    status["sentence"] = model.is_scheduling() ? model.sentence : app_.presenter().sentence();
   status["solved"] = model.is_puzzle_solved;
   status["request"] = std::exchange(model.shows_choose, false) ? "choose" : model.host_request;
-  Json& buttons = status["buttons"] = Json::array();
-  for (const auto& [name, label] : app_.marks().buttons()) {
-    const Area& area = app_.marks().find(name)->area;
-    buttons.push_back({{"name", name}, {"label", label}, {"area", {area.left, area.top, area.width(), area.height()}}});
-  }
+  status.update(accessible_content(app_));
   status["openings"] = model.openings;
   status["draft"] = model.draft;
   status["earlierDrafts"] = model.earlier_drafts;

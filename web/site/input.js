@@ -34,9 +34,36 @@ const BROWSERS_KEYS = ["r", "l", "+", "=", "-", "v"];
 const PIXELS_PER_NOTCH = 100;
 const LINES_PER_NOTCH = 3;
 
-/** Letters by the keyboard's layout, other keys by their position; 0: none. @param {KeyboardEvent} event */
+/** The signs of shortcuts, as the key and the state of Shift that give them on a US keyboard. @type {Record<string, [number, boolean]>} */
+const SIGNS = {
+  "'": [KEYS.Quote, false],
+  ",": [KEYS.Comma, false],
+  "<": [KEYS.Comma, true],
+  "-": [KEYS.Minus, false],
+  ".": [KEYS.Period, false],
+  ">": [KEYS.Period, true],
+  "/": [KEYS.Slash, false],
+  "?": [KEYS.Slash, true],
+  "=": [KEYS.Equal, false],
+  "+": [KEYS.Equal, false],
+  "[": [KEYS.BracketLeft, false],
+  "]": [KEYS.BracketRight, false],
+  "}": [KEYS.BracketRight, true],
+};
+
+/**
+ * The key and its modifiers by the keyboard's layout. Shift, Option or AltGr that only served to type a sign is no modifier.
+ * @param {Pick<KeyboardEvent, "key" | "code" | "shiftKey" | "altKey">} event
+ */
+export function chordOf(event) {
+  const sign = SIGNS[event.key];
+  return sign ? { key: sign[0], shift: sign[1], alt: false } : { key: keyOf(event), shift: event.shiftKey, alt: event.altKey };
+}
+
+/** Letters of other alphabets than the Latin one count by their position; 0: none. @param {Pick<KeyboardEvent, "key" | "code">} event */
 function keyOf(event) {
-  if (/^[a-z]$/i.test(event.key)) return event.key.toUpperCase().charCodeAt(0);
+  if (/^[a-z\d]$/i.test(event.key)) return event.key.toUpperCase().charCodeAt(0);
+  if (/^([\p{P}\p{S}\p{Script=Latin}]|Dead)$/u.test(event.key)) return 0;
   if (/^(Digit\d|Key[A-Z])$/.test(event.code)) return event.code.charCodeAt(event.code.length - 1);
   return KEYS[event.code] ?? 0;
 }
@@ -56,8 +83,7 @@ function hasCtrl(event) {
 /** @param {HTMLCanvasElement} canvas @param {import("./program").Program} program @param {Frames} frames */
 export function connectInput(canvas, program, frames) {
   /** @param {KeyboardEvent | MouseEvent} event */
-  const sendKey = (event, key = 0, isDown = false) =>
-    program._page_key(key, isDown, hasCtrl(event), event.shiftKey, event.altKey);
+  const sendKey = (event, key = 0) => program._page_key(key, false, hasCtrl(event), event.shiftKey, event.altKey);
 
   /** @param {MouseEvent} event */
   const movePointer = (event) => {
@@ -108,11 +134,11 @@ export function connectInput(canvas, program, frames) {
     const isText = [...event.key].length === 1 && !hasCtrl(event);
     if (hasCtrl(event) && BROWSERS_KEYS.includes(event.key.toLowerCase())) return;
     if (event.code === "Tab" && !frames.isTyping()) return;
-    const key = keyOf(event);
+    const { key, shift, alt } = chordOf(event);
     if (key !== 0 || isText) event.preventDefault();
     if (isText) program.ccall("page_text", null, ["string"], [event.key]);
     held.set(event.code, key);
-    sendKey(event, key, true);
+    program._page_key(key, true, hasCtrl(event), shift, alt);
     frames.now();
     // macOS reports no release of a key while Command is down.
     if (event.metaKey) releaseAll();

@@ -130,7 +130,11 @@ export interface Status {
   /** Of the stage. */
   sentence?: string;
   /** `area`: left, top, width and height, in the canvas's pixels. */
-  buttons: { name: string; label: string; area: number[] }[];
+  buttons: { name: string; label: string; area: number[]; isOn?: boolean; slider?: { text: string; percent: number } }[];
+  /** The name of one of those, or empty. */
+  focus: string;
+  /** While stepping by hand. */
+  text: { name: string; title: string; text: string }[];
   request: "" | "choose" | "home" | "upload" | "full-screen" | "next-puzzle";
   /** Of a puzzle. */
   solved: boolean;

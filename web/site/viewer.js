@@ -1,5 +1,5 @@
 // The viewer's page: starts the program, asks for its frames, and connects the address, uploads and downloads.
-import { mirrorButtons } from "./buttons.js";
+import { mirrorControls, mirrorText } from "./accessibility.js";
 import { connectInput } from "./input.js";
 import { loadPuzzles } from "./puzzle.js";
 import { loadSimulator } from "./simulator.js";
@@ -78,13 +78,11 @@ function keepEdits({ openings, name, isOfCatalogue, draft, earlierDrafts }) {
 /** @returns {string[]} */
 const storedDrafts = () => [load("viewer").drafts].flat().filter((line) => typeof line === "string" && line.startsWith("#"));
 
-const showButtons = mirrorButtons(canvas, (x, y) => {
-  program._page_pointer(x, y);
-  for (const isDown of [false, true, false]) {
-    program._page_button(0, isDown);
-    drawFrame();
-  }
-  requestFrames();
+const showText = mirrorText(element("text"));
+const showControls = mirrorControls(canvas, element("buttons"), (action, name) => {
+  perform(action, name);
+  // At once, since the clipboard and the file chooser need the user's gesture.
+  if (action === "focus.press") drawFrame();
 });
 
 function drawFrame() {
@@ -101,7 +99,7 @@ function drawFrame() {
   keepEdits(shown);
   const puzzle = shown.solved && puzzleNamed(shown.name);
   if (puzzle && !load(puzzle.key).solved) store(puzzle.key, { solved: true });
-  showButtons(shown.buttons);
+  showText(shown.text);
   if (shown.request !== "") REQUESTS[shown.request]();
   const description = problems ?? shown.sentence ?? (title === undefined ? "Timeline" : `${title}. ${verdict}`);
   if (description !== canvas.ariaLabel) {
@@ -109,6 +107,7 @@ function drawFrame() {
     document.title = title ? `${title} · Lockstep` : "Lockstep";
   }
   if (digest && performance.getEntriesByName("first-frame").length === 0) performance.mark("first-frame");
+  showControls(shown); // last, since moving the focus may draw another frame
 }
 
 function requestFrames(count = FRAMES_AFTER_INPUT) {
@@ -219,6 +218,7 @@ async function start() {
   if (!settings.has("embed")) canvas.focus();
   if (!settings.has("embed")) kept.drafts = storedDrafts();
   for (const line of kept.drafts) if (line !== location.hash) program.ccall("page_keep_draft", null, ["string"], [line]);
+  if (matchMedia("(pointer: coarse), (max-width: 500px)").matches) perform("touch.toggle");
   if (settings.has("present")) perform("present.toggle");
   openFragment(location.hash);
   // For tests and benchmarks.

@@ -8,6 +8,7 @@
 #include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/reason.hpp"
+#include "sim/report/picture/run_until.hpp"
 #include "sim/services/list/words.hpp"
 
 namespace lockstep::picture {
@@ -92,7 +93,7 @@ std::string message_name(const Recording& recording, const exports::Trip& trip) 
   return text.substr(0, text.find(' '));
 }
 
-RecordingPtr beginning_of(const Recording& whole, std::size_t facts) {
+static RecordingPtr first_facts_of(const Recording& whole, std::size_t facts, TrueTime end) {
   Run part;
   part.seed = whole.run.seed;
   part.bounds = whole.run.bounds;
@@ -105,11 +106,14 @@ RecordingPtr beginning_of(const Recording& whole, std::size_t facts) {
   for (const Detail& detail : trace.details())
     if (detail.fact < facts) part.trace.add_detail(detail);
   copy_payloads(trace, part.trace);
-  part.trace.append({.at = part.trace.end(), .kind = FactKind::ended});
+  part.trace.append({.at = std::max(part.trace.end(), end), .kind = FactKind::ended});
   part.history = History(part.trace);
   part.violations = check_all(part.trace, part.history, whole.scenario.bounds);
   return std::make_shared<const Recording>(whole.scenario, std::move(part));
 }
+
+RecordingPtr beginning_of(const Recording& whole, std::size_t facts) { return first_facts_of(whole, facts, {}); }
+RecordingPtr run_until(const Recording& whole, TrueTime end) { return first_facts_of(whole, whole.fact_at(end) + 1, end); }
 
 RecordingPtr record(Scenario scenario, const RunOptions& options) {
   RunOptions detailed = options;

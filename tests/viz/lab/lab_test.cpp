@@ -16,7 +16,7 @@
 #include "viz/lab/hand.hpp"
 #include "viz/lab/latest.hpp"
 #include "viz/lab/lessons.hpp"
-#include "viz/lab/many_runs.hpp"
+#include "viz/lab/seed_search.hpp"
 #include "viz/lab/parameters.hpp"
 #include "viz/lab/view_file.hpp"
 
@@ -267,22 +267,8 @@ TEST_CASE("of many orders only the latest one's result is seen") {
   CHECK(worker.take() == 7);
 }
 
-TEST_CASE("odds agree with counting, and the next violating seed violates") {
+TEST_CASE("the next violating seed violates") {
   const Scenario story = catalogue_scenario("gc-pause");
-  Odds last;
-  estimate(
-      to_json(story), "story.json", "", 20, [] { return false; }, [&](Odds odds) { last = std::move(odds); });
-  CHECK(last.problem.empty());
-  CHECK(last.is_finished);
-  CHECK(last.runs == 20);
-  CHECK(last.interval[check_count].low <= last.share(check_count));
-  CHECK(last.share(check_count) <= last.interval[check_count].high + 1e-9);
-  CHECK_FALSE(last.words(check_count).empty());
-  for (const std::uint64_t seed : last.examples) {
-    RunOptions options;
-    options.seed = seed;
-    CHECK_FALSE(run(story, options).violations.empty());
-  }
   SeedSearch search;
   search_seed(
       story, story.seed, 50, [] { return false; }, [&](SeedSearch one) { search = one; });
@@ -372,13 +358,7 @@ TEST_CASE("a cancelled search delivers nothing") {
   CHECK_FALSE(diagnosis.is_busy());
 }
 
-TEST_CASE("the lab prints small shares without an exponent, and flags as in a scenario") {
-  Odds rare;
-  rare.runs = 2000;
-  rare.hits[check_count] = 1;
-  rare.interval[check_count] = {1.2e-7, 0.006};
-  CHECK(rare.words(check_count) == "1 of 2000 runs, 0.000012 to 0.60 %; about 1 in 2000");
-  CHECK(rare.in_short() == "0.000012 to 0.60 % of seeds have a violation");
+TEST_CASE("the lab prints flags as in a scenario") {
   CHECK(value_text(Parameter{.kind = ParameterKind::flag}, 1) == "true");
 }
 

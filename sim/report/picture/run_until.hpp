@@ -1,0 +1,10 @@
+#pragma once
+
+#include "sim/report/picture/recording.hpp"
+
+namespace lockstep::picture {
+
+/// As beginning_of(), up to a time at which there need be no fact: a key expires without one.
+RecordingPtr run_until(const Recording& whole, TrueTime end);
+
+}  // namespace lockstep::picture
