@@ -1,4 +1,6 @@
 // The toolbar, the panes and their one cursor, through the controls.
+#include "sim/report/picture/run_until.hpp"
+#include "sim/scenario/format/reader.hpp"
 #include "tests/viz/author.hpp"
 
 namespace lockstep::viz {
@@ -102,6 +104,28 @@ TEST_CASE("workspace: by hand the timeline grows with each move, and has nothing
   user.key("Left");
   CHECK(shown.cursor.at < end);
   CHECK(shown.trace().end() == end);
+}
+
+TEST_CASE("workspace: cutting a run short adds no violation") {
+  int violations = 0;
+  for (const Lesson& lesson : lessons_in(LOCKSTEP_SOURCE_DIR "/scenarios")) {
+    Scenario scenario = read_scenario_file(lesson.file).scenario.value();
+    if (scenario.clients.size() > 3 || scenario.service != "redis") continue;
+    Run done = run(scenario);
+    if (done.trace.facts().size() > 500) continue;
+    const Recording whole(std::move(scenario), std::move(done));
+    for (const std::size_t quarter : {1U, 2U, 3U}) {
+      const TrueTime end = whole.fact(whole.fact_count() * quarter / 4).at;
+      const RecordingPtr part = picture::run_until(whole, end);
+      for (const Violation& shown : part->run.violations) {
+        CAPTURE(lesson.name, shown.text);
+        ++violations;
+        CHECK(std::any_of(whole.run.violations.begin(), whole.run.violations.end(),
+                          [&](const Violation& one) { return one.check == shown.check && one.at <= end; }));
+      }
+    }
+  }
+  CHECK(violations > 30);
 }
 
 TEST_CASE("workspace: Save as and More have the timeline's SVG") {

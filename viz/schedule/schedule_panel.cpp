@@ -139,7 +139,7 @@ class SchedulePanel final : public ByHandPanel {
                              ui.look.ink);
       draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
     }
-    draw_stage_by_hand(desk_, ui, stage);
+    stage_.draw(desk_, ui, stage);
   }
 
   /// The clients stand side by side as far as their lines fit, and else below each other.
@@ -312,6 +312,7 @@ class SchedulePanel final : public ByHandPanel {
   }
 
   ScheduleDesk desk_;
+  ScheduleStage stage_;
   std::string menu_of_;  // a process; empty: all
   std::string task_text_, events_text_, pending_text_;
   bool is_singly_ = false, shows_hint_ = false, scrolls_to_top_ = false;

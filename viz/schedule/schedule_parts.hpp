@@ -1,13 +1,25 @@
 // The parts of the workspace for stepping by hand. Each draws at the cursor of the present column.
 #pragma once
 
+#include "sim/teach/stage/stage.hpp"
 #include "viz/schedule/schedule_desk.hpp"
 #include "viz/shell/panel.hpp"
 
 namespace lockstep::viz {
 
 /// The stage, with a click on a message or a box.
-void draw_stage_by_hand(ScheduleDesk& desk, Ui& ui, const Area& area);
+class ScheduleStage {
+ public:
+  void draw(ScheduleDesk& desk, Ui& ui, const Area& area);
+
+ private:
+  /// Only if something has changed, since time stands still between two moves.
+  void paint_boxes(const ScheduleDesk& desk, const Ui& ui, const Area& area);
+
+  std::tuple<RecordingPtr, TrueTime, std::array<float, 4>, Theme> painted_for_;
+  Sheet boxes_;
+  std::optional<stage::Stage> drawn_;
+};
 
 /// `lua_lines`: how many fit. With too few for the script, they are those around the current one.
 void draw_client_code(ScheduleDesk& desk, Ui& ui, const schedule::ClientCode& code, std::size_t lua_lines);

@@ -81,7 +81,22 @@ void paint_way(Sheet& sheet, const PlacedMessage& message, float letters) {
 
 }  // namespace
 
-void draw_stage_by_hand(ScheduleDesk& desk, Ui& ui, const Area& area) {
+void ScheduleStage::paint_boxes(const ScheduleDesk& desk, const Ui& ui, const Area& area) {
+  const stage::Walkthrough& run = *desk.run();
+  const TrueTime at = desk.situation().at;
+  const std::tuple now(run.recording, at, std::array{area.left, area.top, area.right, area.bottom}, ui.look.theme);
+  if (std::exchange(painted_for_, now) == now) return;
+  boxes_.clear();
+  const stage::Transition still = run.still({at, run.recording->fact_at(at)});
+  drawn_ = stage::draw_stage(boxes_, {.transition = still,
+                                      .area = area,
+                                      .look = ui.look,
+                                      .is_live = true,
+                                      .smallest = ui.em(0.8F),
+                                      .has_flights = false});
+}
+
+void ScheduleStage::draw(ScheduleDesk& desk, Ui& ui, const Area& area) {
   const stage::Walkthrough& run = *desk.run();
   const Situation& now = desk.situation();
   if (area.width() < ui.em(4) || area.height() < ui.em(4)) return;
@@ -91,13 +106,8 @@ void draw_stage_by_hand(ScheduleDesk& desk, Ui& ui, const Area& area) {
   const Point pointer =
       ImGui::IsItemHovered() ? Point{ImGui::GetIO().MousePos.x, ImGui::GetIO().MousePos.y} : Point{-1e6F, 0};
   Sheet sheet;
-  const stage::Transition still = run.still({now.at, run.recording->fact_at(now.at)});
-  const stage::Stage drawn = stage::draw_stage(sheet, {.transition = still,
-                                                       .area = area,
-                                                       .look = ui.look,
-                                                       .is_live = true,
-                                                       .smallest = ui.em(0.8F),
-                                                       .has_flights = false});
+  paint_boxes(desk, ui, area);
+  const stage::Stage& drawn = *drawn_;
   const float letters = std::clamp(0.85F * drawn.layout.em, ui.em(0.85F), ui.em(1.3F));
   const std::vector<PlacedMessage> messages = place_messages(desk, drawn.layout, area, ui.look, letters);
   // For a finger, a label reaches further than it is drawn, but never into another one.
@@ -136,6 +146,7 @@ void draw_stage_by_hand(ScheduleDesk& desk, Ui& ui, const Area& area) {
         (drawn.layout.boxes[box].contains(pointer) && ImGui::IsMouseReleased(ImGuiMouseButton_Right)))
       ui.ask("hand.open", fmt::format("{} {}", now.at.ns(), name));
   }
+  draw_sheet(boxes_, *ImGui::GetWindowDrawList(), {}, ui.fonts);
   draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
 }
 

@@ -176,7 +176,9 @@ void draw_help(const Model& model, Ui& ui, const ActionList& actions, const Area
   if (compat::is_pressed(Key::down, true)) ImGui::SetScrollY(ImGui::GetScrollY() + ui.em(3));
   if (compat::is_pressed(Key::up, true)) ImGui::SetScrollY(ImGui::GetScrollY() - ui.em(3));
   if (ImGui::BeginTable("##keys", 3, ImGuiTableFlags_RowBg | ImGuiTableFlags_SizingStretchProp)) {
-    for (const Action& action : actions.all()) {
+    std::vector<std::reference_wrapper<const Action>> sorted(actions.all().begin(), actions.all().end());
+    std::stable_sort(sorted.begin(), sorted.end(), [](const Action& a, const Action& b) { return a.scope > b.scope; });
+    for (const Action& action : sorted) {
       if ((action.keys.empty() && action.gesture.empty()) || !has_keys_now(action, model)) continue;
       ImGui::TableNextRow();
       ImGui::TableNextColumn();

@@ -34,7 +34,12 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
                             .matches = model.matches.get(),
                             .folding = model.shown_folding(),
                             .messages = model.shows_messages};
-  picture_ = paint_timeline(input);
+  // By hand nothing is selected or filtered, so these tell when to paint again.
+  std::optional<PaintedFor> now;
+  if (model.steps_by_hand && model.hides_end() && !ImGui::IsAnyMouseDown())
+    now = {model.version, model.view, input.width, input.height, input.scroll, model.theme, input.details, input.folding, model.cursor.at, pointed_at_};
+  if (!now || now != painted_for_) picture_ = paint_timeline(input);
+  painted_for_ = ui.fonts.lacks_glyphs() ? std::nullopt : now;
   primitives_ = draw_sheet(picture_.sheet, *ImGui::GetWindowDrawList(), {area.left, area.top}, ui.fonts);
   ImGui::SetCursorScreenPos({area.left, area.top});
   ImGui::InvisibleButton("timeline", {area.width(), area.height()},

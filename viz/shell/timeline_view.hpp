@@ -2,6 +2,7 @@
 #pragma once
 
 #include <optional>
+#include <tuple>
 
 #include "sim/report/picture/timeline.hpp"
 #include "viz/shell/fault_handles.hpp"
@@ -28,7 +29,10 @@ class TimelineView {
 
   enum class Drag : unsigned char { none, pan, cursor, range, overview, overview_left, overview_right };
 
+  using PaintedFor = std::tuple<std::uint64_t, View, float, float, float, Theme, bool, const Folding*, TrueTime, MessageId>;
+
   TimelinePicture picture_;
+  std::optional<PaintedFor> painted_for_;
   FaultHandles fault_handles_;
   MessageHandles message_handles_;
   Area area_;
