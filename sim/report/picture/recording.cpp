@@ -109,6 +109,11 @@ static RecordingPtr first_facts_of(const Recording& whole, std::size_t facts, Tr
   part.trace.append({.at = std::max(part.trace.end(), end), .kind = FactKind::ended});
   part.history = History(part.trace);
   part.violations = check_all(part.trace, part.history, whole.scenario.bounds);
+  // A wait that is cut off looks like one without an end.
+  std::erase_if(part.violations, [&](const Violation& found) {
+    return std::none_of(whole.run.violations.begin(), whole.run.violations.end(),
+                        [&](const Violation& one) { return one.check == found.check && one.at <= part.trace.end(); });
+  });
   return std::make_shared<const Recording>(whole.scenario, std::move(part));
 }
 
