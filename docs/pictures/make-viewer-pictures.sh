@@ -34,7 +34,7 @@ printf 'do view.range 1s 4.5s\ndo cursor.set 2.6s\nclick tab/state\nwait\nframes
 size=1280x1060
 shot raft raft-split-vote --theme light --gui-script "$script"
 printf 'click new\nwait\ndo client.add\ndo fault.place pause alice 1500ms\ndo fault.stretch 0 16s\nwait\n' >"$script"
-printf 'hover headline 0.5 -1\n' >>"$script"
+printf 'hover home 0.5 -1\n' >>"$script"
 size=1366x768
 shot editor fencing --theme light --gui-script "$script"
 printf 'click experiment/chart/1/2\nwait\nhover compare/difference\n' >"$script"
