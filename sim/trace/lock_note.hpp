@@ -62,7 +62,7 @@ struct LockNote {
     result = 192,
   };
 
-  Type type{};
+  Type type = Type::call;
   std::uint8_t subject = 0;
 
   LockProcedure call() const { return static_cast<LockProcedure>(subject); }

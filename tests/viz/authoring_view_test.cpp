@@ -13,7 +13,7 @@ TEST_CASE("teacher: a title and a name are typed, and saved in the open file") {
     user.key("Ctrl+A");
     ImGui::GetIO().AddInputCharactersUTF8(text);
     user.frames(2);
-    user.key("Enter");
+    user.key(field == std::string("editor/title") ? "Enter" : "Tab");
   }
   user.save_png(artefact("names.png"));
   user.act("lab.save");

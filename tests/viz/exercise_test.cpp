@@ -4,6 +4,7 @@
 #include <thread>
 
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/reader.hpp"
 #include "support.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/panels/exercise_controls.hpp"
@@ -102,6 +103,23 @@ TEST_CASE("the first exercises are solved through their controls, and not by doi
 
 TEST_CASE("every exercise is solved through its controls, and not by doing nothing", "[exhaustive]") {
   solve_with_controls(scenarios_below(LOCKSTEP_SOURCE_DIR "/scenarios").files);
+}
+
+TEST_CASE("the choice of fencing solves each exercise that is about fencing alone") {
+  Pupil pupil;
+  int exercises = 0;
+  for (const std::string& file : scenarios_below(LOCKSTEP_SOURCE_DIR "/scenarios").files) {
+    const std::vector<Change> answer = grading::changes_in(read_values_of_file(file).json.value().value("answer", ""));
+    const auto is_fencing = [](const Change& one) { return one.pointer.find("fencing") != std::string::npos; };
+    if (answer.empty() || !std::all_of(answer.begin(), answer.end(), is_fencing)) continue;
+    pupil.open(file);
+    const bool has_fences = pupil.lab().branches().json().dump().find("\"raise_fence\":") != std::string::npos;
+    pupil.act("lock.fencing", answer.back().value == false ? "off" : has_fences ? "reads-and-writes" : "writes");
+    CAPTURE(file, pupil.feedback());
+    CHECK(pupil.has_solved());
+    ++exercises;
+  }
+  CHECK(exercises > 10);
 }
 
 TEST_CASE("the lab judges a change by the exercise's rules") {

@@ -128,12 +128,13 @@ void ExperimentForm::draw_locks(const Json& file, Ui& ui) const {
     if (!problems_.contains(variant.key()) &&
         removable_line(ui, in_form("variant", variant.key()), variant.key(), compact_text(variant.value())))
       ui.ask("experiment.variant", variant.key());
-  const auto offer = [&](const std::string& name, const char* label, const std::string& help) {
+  const auto offer = [&](const std::string& name, const std::string& subject, const char* label,
+                         const std::string& help) {
     const std::string& problem = problems_.at(name);
     const bool is_on = variants.contains(name);
     beside(ui, label);
     ImGui::PushStyleVar(ImGuiStyleVar_Alpha, is_on || problem.empty() ? 1 : 0.35F);
-    if (ToggleRow(ui).add(in_form("variant", name), label, is_on)) ui.ask("experiment.variant", name);
+    if (ToggleRow(ui, subject).add(in_form("variant", name), label, is_on)) ui.ask("experiment.variant", name);
     ImGui::PopStyleVar();
     explain_item(ui, problem.empty() ? help : problem);
   };
@@ -141,10 +142,11 @@ void ExperimentForm::draw_locks(const Json& file, Ui& ui) const {
     ImGui::AlignTextToFramePadding();
     ui.words(cut_to(ui.metrics, Face::strong, lock, ImGui::GetContentRegionAvail().x), Face::strong, ui.look.ink);
     if (const Algorithm* known = find_algorithm(lock)) explain_item(ui, fmt::format("{}: {}", lock, known->summary));
-    offer(lock + renewal_ending, "with renewal", "The holder renews its lease, and there is no fencing");
+    offer(lock + renewal_ending, lock + ' ', "with renewal", "The holder renews its lease, and there is no fencing");
     ImGui::AlignTextToFramePadding();
     ui.quiet("Fencing");
-    for (const FencingChoice& choice : fencing_choices) offer(lock + choice.ending, choice.label, choice.help);
+    for (const FencingChoice& choice : fencing_choices)
+      offer(lock + choice.ending, lock + ", fencing: ", choice.label, choice.help);
   }
   if (button(ui, "experiment/form/add-lock", "Another lock\u2026")) ui.ask("experiment.variant");
 }

@@ -154,7 +154,7 @@ class EditorPanel final : public Panel {
     ImGui::AlignTextToFramePadding();
     ui.words("Fencing");
     ImGui::SameLine();
-    ToggleRow toggles(ui);
+    ToggleRow toggles(ui, "Fencing: ");
     for (const FencingChoice& choice : fencing_choices)
       if (toggles.add(fmt::format("editor/fencing/{}", choice.name), choice.label, choice.fencing == fencing_,
                       choice.help) &&

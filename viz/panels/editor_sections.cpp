@@ -73,7 +73,7 @@ void draw_repetition(const std::string& client, const std::string& present, Ui& 
   ImGui::AlignTextToFramePadding();
   ui.words("Repeat");
   ImGui::SameLine();
-  ToggleRow toggles(ui);
+  ToggleRow toggles(ui, "Repeat: ");
   for (const auto& [times, label] :
        {std::pair("1", "no"), {"2", "2 times"}, {"5", "5 times"}, {"forever", "to the end"}})
     if (toggles.add(fmt::format("editor/repeat/{}", times), label, present == times))

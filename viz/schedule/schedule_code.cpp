@@ -32,9 +32,19 @@ void draw_steps_in_a_row(Ui& ui, const schedule::Listing& steps, Colour colour) 
   }
 }
 
+/// Where room is short, the last lines without a value go, so that the next client's values stay in view.
+std::vector<std::size_t> lines_of_call_in_view(const schedule::Listing& call, std::size_t most) {
+  std::vector<std::size_t> shown;
+  for (std::size_t i = call.lines.size(); i-- > 0;)
+    if (shown.size() + i < most || !call.values[i].empty() || static_cast<int>(i) + 1 == call.current)
+      shown.insert(shown.begin(), i);
+  return shown;
+}
+
 /// Each value follows its line, or stands below it if both do not fit.
-void draw_open_call(Ui& ui, const schedule::Listing& call, Colour colour) {
-  ui.words(call.title + ':', Face::small, ui.look.quiet);
+void draw_open_call(Ui& ui, const schedule::Listing& call, std::size_t lines_max, Colour colour) {
+  const std::vector<std::size_t> shown = lines_of_call_in_view(call, lines_max);
+  ui.words(call.title + (shown.size() < call.lines.size() ? ", in part:" : ":"), Face::small, ui.look.quiet);
   const float wide = std::max(ImGui::GetContentRegionAvail().x, ui.em(4));
   const float size = code_line_height(ui, wide), gap = ui.em(0.8F);
   ImFont* const mono = ui.fonts.of(Face::mono);
@@ -43,7 +53,7 @@ void draw_open_call(Ui& ui, const schedule::Listing& call, Colour colour) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
   const ImVec2 top = ImGui::GetCursorScreenPos();
   float y = top.y;
-  for (std::size_t i = 0; i < call.lines.size(); ++i) {
+  for (const std::size_t i : shown) {
     const std::string text = ui.fonts.drawable(call.lines[i]), value = ui.fonts.drawable(call.values[i]);
     const ImVec2 left = mono->CalcTextSizeA(size, FLT_MAX, wide, text.c_str());
     const ImVec2 right = strong->CalcTextSizeA(value_size, FLT_MAX, wide - gap, value.c_str());
@@ -101,7 +111,7 @@ void draw_client_code(ScheduleDesk& desk, Ui& ui, const schedule::ClientCode& co
   const bool has_lock_code = !code.lua.lines.empty() || !code.call.lines.empty();
   if (has_lock_code || lua_lines <= 1) draw_steps_in_a_row(ui, code.steps, colour);
   if (!code.fence.empty()) ui.words(code.fence, Face::strong, ui.look.ink);
-  if (!code.call.lines.empty()) return draw_open_call(ui, code.call, colour);
+  if (!code.call.lines.empty()) return draw_open_call(ui, code.call, lua_lines > 1 ? lua_lines - 1 : SIZE_MAX, colour);
   if (!has_lock_code && lua_lines > 1) return draw_listing(ui, code.steps, lua_lines + 1, colour);
   if (lua_lines > 1 || code.lua.current > 0) draw_listing(ui, code.lua, lua_lines, colour);
 }

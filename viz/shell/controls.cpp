@@ -77,7 +77,7 @@ bool ToggleRow::add(std::string_view name, const std::string& label, bool is_on,
   ImGui::PushStyleColor(ImGuiCol_Border, vec(look.past));
   ImGui::PushStyleColor(ImGuiCol_Button, vec(mixed(look.raised, look.past, is_on ? 0.35 : 0)));
   ImGui::PushStyleColor(ImGuiCol_ButtonHovered, vec(mixed(look.raised, look.past, is_on ? 0.45 : 0.12)));
-  const bool pressed = button(*ui_, {.name = name, .label = label, .is_on = is_on});
+  const bool pressed = button(*ui_, {.name = name, .label = label, .spoken = subject_ + label, .is_on = is_on});
   ImGui::PopStyleColor(3);
   ImGui::PopStyleVar();
   explain_item(*ui_, hint);

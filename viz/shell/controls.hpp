@@ -37,12 +37,14 @@ void beside(Ui& ui, const std::string& next_label);
 /// Buttons that are on or off, in lines that wrap. Unlike chips, they keep their places when they are switched.
 class ToggleRow {
  public:
-  explicit ToggleRow(Ui& ui) : ui_(&ui) {}
+  /// `subject`: what a screen reader says before each label.
+  explicit ToggleRow(Ui& ui, std::string subject = "") : ui_(&ui), subject_(std::move(subject)) {}
   /// True when it was pressed.
   bool add(std::string_view name, const std::string& label, bool is_on, std::string_view hint = "");
 
  private:
   Ui* ui_;
+  std::string subject_;
   bool is_first_ = true;
 };
 

@@ -26,7 +26,7 @@ struct ClientCode {
 /// A client is at the line that it waits in. One that has crashed is at none.
 ClientCode code_of(const picture::Recording& recording, ProcessId client, TrueTime at);
 
-/// The room that it needs, in lines. It is the same throughout a run, so that nothing else on the screen moves.
+/// The room that it needs, in lines.
 std::size_t lines_for(const ClientCode& code);
 
 /// `call` and `fence` as plain text, with each value and the current line in words.
