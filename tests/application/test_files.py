@@ -2,8 +2,10 @@
 import bz2
 import ctypes
 import fcntl
+import io
 import logging.handlers
 import os
+import posix
 import random
 import shutil
 import tempfile
@@ -173,3 +175,19 @@ def test_new_pipe(sim: Simulation, tmp_path: Path) -> None:
     with pytest.raises(NoVerdict, match="the pipe .* cannot be simulated"):
         sim.explore("", max_runs=1)
     assert not os.listdir(tmp_path)  # lockstep: ignore
+
+
+def test_each_function_of_os_is_handled_or_refused(sim: Simulation, another: Another, tmp_path: Path) -> None:
+    """By their documentation, while the adapter goes by their signatures."""
+    untouched = {name for name, value in vars(posix).items() if type(value) is type(len)
+                 and getattr(os, name, None) is value and "path" in (value.__doc__ or "")}
+    assert untouched <= {"fspath", "fpathconf", "execv", "execve", "posix_spawn", "posix_spawnp"}
+    sim.processes(os.chroot, tmp_path / "missing")
+    with pytest.raises(NoVerdict, match="not simulated"):
+        sim.explore("", max_runs=1)
+
+    (path := tmp_path / "mail").touch()
+    (second := another()).processes(lambda: (second.redis.incr("n"), path.write_text("sent")))
+    second.at_end(lambda: io.FileIO(path).close())
+    with pytest.raises(NoVerdict, match="reads"):
+        second.explore("", max_runs=1)

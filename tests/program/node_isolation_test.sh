@@ -18,23 +18,23 @@ merged() { timeout 120 "$@" 2>&1; }
 # passes COMMAND...: and no server hears of an application test.
 passes() {
   reset_counts
-  : >uses.txt
+  : >node_modules/uses.txt
   status 0 merged "$@"
   { postgres_statements && redis_commands; } >heard
   if grep -m 5 application: heard; then fail "a hook has reached a server: $*"; fi
-  if grep -Ev '^(application:.* 0|(ordinary|both):.* all)$' uses.txt; then fail "so many ways reached a server: $*"; fi
+  if grep -Ev '^(application:.* 0|(ordinary|both):.* all)$' node_modules/uses.txt; then fail "so many ways reached a server: $*"; fi
 }
 
 # shares_imports COMMAND FILTER: ordinary tests find the environment, the clients and the timers as they do without Lockstep.
 shares_imports() {
   with_url="env REDIS_URL=$COUNTED_REDIS_URL"
-  rm -f seen.txt
+  rm -f node_modules/seen.txt
   case $1 in jest*) ending=--forceExit ;; *) ending= ;; esac
   passes $with_url ORACLE=1 $1 $ending imports.test.js
-  mv seen.txt oracle.txt
+  mv node_modules/seen.txt oracle.txt
   says oracle.txt "second $COUNTED_REDIS_URL 7,7,7,7,7,postgres,ada"
   passes $with_url $1 imports.test.js
-  diff oracle.txt seen.txt || fail "$1: ordinary tests see something else with Lockstep"
+  diff oracle.txt node_modules/seen.txt || fail "$1: ordinary tests see something else with Lockstep"
 
   passes $with_url $1 "$2=application" imports.test.js
   counts_connections 0 0 "the imports in $1"
@@ -54,7 +54,7 @@ isolates() {
   shares_imports "$run" "$filter"
   passes env FILE_HOOKS=application $run "$filter=second application" hooks.test.js
   counts_connections 0 0 "$run"
-  for kind in beforeAll afterAll beforeEach afterEach "$@"; do says uses.txt "application:$kind 0"; done
+  for kind in beforeAll afterAll beforeEach afterEach "$@"; do says node_modules/uses.txt "application:$kind 0"; done
   says out "Warning: hooks.test.js: the hooks of an application test reach no server, so SQL had no effect"
 
   passes env FILE_HOOKS=both $run hooks.test.js
@@ -62,7 +62,7 @@ isolates() {
     for way in url redisUrl; do grep -Eq "(ordinary|both):$kind:$way" heard || fail "$run: the $kind of an ordinary test is cut off"; done
   done
   if grep :transaction heard | grep -v '\[3 '; then fail "$run: a client has lost its database"; fi
-  says uses.txt "application:nested:afterAll 0"
+  says node_modules/uses.txt "application:nested:afterAll 0"
   says out "a hook around both application tests and ordinary tests has used a real server"
 
   passes $run needs.test.js

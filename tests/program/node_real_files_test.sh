@@ -11,6 +11,13 @@ enter_node_project real-files
 plant() { rm -rf data && node changes.js; }
 
 plant
+status 0 env NO_REPLY=1 ORDINARY=1 node hooks.test.js
+describe_files >expected
+plant
+step env NO_REPLY=1 node hooks.test.js
+describe_files | diff expected - >&2 || fail "without any reply, hooks leave other files than for ordinary tests"
+
+plant
 status 0 env ORDINARY=1 node hooks.test.js
 describe_files >expected
 for run in "vitest run --no-cache --globals" ${LOCKSTEP_EXHAUSTIVE:+node "jest --runInBand"}; do
@@ -40,3 +47,14 @@ for run in "ORDINARY=1 node" node "vitest run --no-cache --globals" ${LOCKSTEP_E
     vitest*) for text in "onTestFinished()" "a hook returns"; do says log "$text does not run"; done ;;
   esac
 done
+
+for run in node ${LOCKSTEP_EXHAUSTIVE:+"vitest run --no-cache --globals" "jest --runInBand"}; do
+  echo old >shared.log
+  step $run cached.test.js
+  describe_files | diff expected - >&2 || fail "$run: a cached reply has destroyed files: $(cat log)"
+  says shared.log "of another program"
+  says log "has left both in shared.log"
+done
+
+step node exports.js
+[ ! -x "$runtimes/node-newest/bin/node" ] || step "$runtimes/node-newest/bin/node" exports.js

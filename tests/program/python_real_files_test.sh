@@ -27,11 +27,15 @@ done
 # Around ordinary tests, these fixtures leave all as it was.
 plant_backups
 describe_files >expected
+touch removed.log
 status 0 env ORDINARY=1 $pytest --noconftest backups.py -k "$selection"
 describe_files | diff expected - >&2 || fail "the fixtures do not restore their files"
+echo old | tee shared.log >removed.log
 status 1 $pytest --noconftest backups.py -k "$selection"
 describe_files | diff expected - >&2 || fail "an interrupted fixture has lost or left files: $(cat out)"
 says out "Lockstep has restored data/"
+for log in shared.log removed.log; do says $log "of another program"; done
+says out "has left both in removed.log, shared.log"
 if grep "could not restore" out; then fail "expected no such line"; fi
 [ -n "${LOCKSTEP_EXHAUSTIVE:-}" ] || exit 0
 

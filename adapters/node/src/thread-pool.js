@@ -8,7 +8,7 @@ const { loader, running } = require("./process");
 /** @typedef {Record<string, any>} Owner */
 
 const fileFunctions = `access appendFile chmod chown close copyFile cp exists fchmod fchown fdatasync fstat fsync ftruncate futimes glob
-  lchmod lchown link lstat lutimes mkdir mkdtemp open opendir read readdir readFile readlink readv realpath rename rm rmdir stat statfs
+  lchown link lstat lutimes mkdir mkdtemp open opendir read readdir readFile readlink readv realpath rename rm rmdir stat statfs
   symlink truncate unlink utimes write writeFile writev`;
 
 /**

@@ -10,14 +10,17 @@ from functools import partial
 from typing import Any, Callable, Iterator, Literal
 from urllib.parse import quote, unquote, urlsplit
 
+from lockstep_adapter.errors import refuse
+
 from .file_sharing import Verb
-from .overlay import EDITS, Overlay
+from .overlay import EDITS, HANDLED, Overlay
 from .private_tree import PrivateTree, error
 
 WRITES = os.O_WRONLY | os.O_RDWR | os.O_CREAT | os.O_TRUNC
 _DEVICES = ("/dev/", "/proc/", "/sys/")
 _FOLLOW_NO_LINK = ("lstat", "readlink", "remove", "unlink", "rmdir", "mkdir", "rename", "replace", "symlink", "lchown",
                    "mkfifo", "mknod")
+_CHANGE_EVENTS = {"os.remove", "os.rename", "os.rmdir", "os.truncate", "os.chmod", "os.chown", "os.utime"}
 _WRITE_BYTECODE = ("importlib._bootstrap_external", "_pytest.assertion.rewrite")
 
 Call = Callable[..., Any]
@@ -97,7 +100,7 @@ class FileCalls(ABC):
 
     def _evades(self, event: str, arguments: tuple[Any, ...]) -> bool:
         """For an audit hook: whether this is a change that has not come through here, as those of io.FileIO."""
-        return bool(event in ("os.remove", "os.rename") or event == "open" and arguments[2] & WRITES) and not (
+        return bool(event in _CHANGE_EVENTS or event == "open" and arguments[2] & WRITES) and not (
             self._overlay.is_bypassed or isinstance(arguments[0], int)
             or sys._getframe(2).f_globals.get("__name__") in (__name__, *_WRITE_BYTECODE)
             or os.fsdecode(arguments[0]).startswith(_DEVICES))
@@ -106,6 +109,8 @@ class FileCalls(ABC):
         __tracebackhide__ = True
         if real.__name__ == "connect":
             return self._connect(real, *args, **kwargs)
+        if real.__name__ not in HANDLED:
+            refuse(f"os.{real.__name__}() is not simulated, and would use the real files")
         if real.__name__ == "open" and real.__module__ != "posix":  # the file keeps its name
             if len(args) < 8 and not kwargs.get("opener"):
                 kwargs["opener"] = partial(os.open, mode=0o666)

@@ -14,7 +14,10 @@ import stat
 from contextlib import suppress
 from typing import Iterable, NamedTuple
 
+from .private_tree import PrivateTree
+
 FOLDER = "originals"
+_SHARED = "shared"  # later copies, with what others have appended
 _NAMES_MAX = 5
 
 
@@ -31,6 +34,15 @@ def _present(path: str) -> _Original:
     return _Original()
 
 
+def _copy(path: str, copy: str) -> None:
+    try:
+        os.makedirs(os.path.dirname(copy), exist_ok=True)
+        shutil.copy2(path, copy, follow_symlinks=False)
+    except OSError:  # an unreadable file or a full disk. `restore` reports it, and must not find a part
+        with suppress(OSError):
+            os.remove(copy)
+
+
 def _listed(paths: list[str]) -> str:
     names = ", ".join(path.removeprefix(os.getcwd() + "/") for path in paths[:_NAMES_MAX])
     return names + (f" and {len(paths) - _NAMES_MAX} more" if len(paths) > _NAMES_MAX else "")
@@ -41,45 +53,89 @@ class Originals:
         self._folder = os.path.join(test_folder, FOLDER)
         self._index = os.path.join(self._folder, "index")
         self._lasting_folder = f"{test_folder}-{FOLDER}"
-        self._sizes: dict[str, int | None] = {}  # before the first append; None if that created the file
+        self._appended: dict[str, int] = {}  # the test's own bytes, in the files that it has only appended to
         self.kept: dict[str, _Original] = {}
 
     def load(self) -> None:
         with suppress(FileNotFoundError, ValueError), open(self._index) as index:  # its last line may be incomplete
-            for path, *original in map(json.loads, index):
-                self.kept.setdefault(path, _Original(*original))
+            for path, appended, *original in map(json.loads, index):
+                self._set(path, appended, _Original(*original))
 
-    def _copy_of(self, path: str) -> str:
-        return f"{self._folder}/files{path}"
+    def _set(self, path: str, appended: int | None, original: _Original) -> None:
+        self.kept[path] = original
+        if appended is None:
+            self._appended.pop(path, None)
+        else:
+            self._appended[path] = appended
 
-    def note_append(self, path: str) -> None:
-        """That alone is never undone, since others may write to the same log."""
-        self._sizes.setdefault(path, os.path.getsize(path) if os.path.exists(path) else None)
-
-    def keep(self, path: str) -> None:
-        """Before any other change. Of a folder, it does not keep what is in it."""
-        if path in self.kept:
-            return
-        parent = self.kept.get(os.path.dirname(path))
-        is_new = self._sizes.get(path, 0) is None or parent and not stat.S_ISDIR(parent.mode)
-        original = self.kept[path] = _Original() if is_new else _present(path)
-        if stat.S_ISREG(original.mode) or stat.S_ISLNK(original.mode):
-            self._copy(path)
+    def _record(self, path: str, appended: int | None, original: _Original) -> None:
+        self._set(path, appended, original)
         with suppress(OSError):  # a full disk is no error of the test's call
             os.makedirs(self._folder, exist_ok=True)
             with open(self._index, "a") as index:
-                print(json.dumps([path, *original]), file=index)
+                print(json.dumps([path, appended, *original]), file=index)
 
-    def _copy(self, path: str) -> None:
-        copy = self._copy_of(path)
-        try:
-            os.makedirs(os.path.dirname(copy), exist_ok=True)
-            shutil.copy2(path, copy, follow_symlinks=False)
-            if (size := self._sizes.get(path)) is not None and size < os.path.getsize(copy):
-                os.truncate(copy, size)
-        except OSError:  # an unreadable file or a full disk. `restore` reports it, and must not find a part
-            with suppress(OSError):
-                os.remove(copy)
+    def _copy_of(self, path: str, kind: str = "files") -> str:
+        return f"{self._folder}/{kind}{path}"
+
+    def keep(self, path: str, appends: bool = False) -> None:
+        """Before any change. Of a folder, it does not keep what is in it."""
+        if path not in self.kept:
+            parent = self.kept.get(os.path.dirname(path))
+            original = _Original() if parent and not stat.S_ISDIR(parent.mode) else _present(path)
+            if stat.S_ISREG(original.mode) or stat.S_ISLNK(original.mode):
+                _copy(path, self._copy_of(path))
+            self._record(path, 0 if appends else None, original)
+        elif path in self._appended and not appends:
+            if self._has_text_of_others(path):
+                _copy(path, self._copy_of(path, _SHARED))
+            self._record(path, None, self.kept[path])
+
+    def count_appended(self, path: str, size: int) -> None:
+        if path in self._appended:
+            self._record(path, self._appended[path] + size, self.kept[path])
+
+    def _growth(self, path: str) -> int | None:
+        """In bytes, if the file was only opened to append, and still begins with all that it had."""
+        if path in self._appended:
+            with suppress(OSError), open(path, "rb") as file, \
+                    open(self._copy_of(path) if self.kept[path].mode else os.devnull, "rb") as copy:
+                if all(file.read(len(block)) == block for block in iter(lambda: copy.read(1 << 20), b"")):
+                    return os.path.getsize(path) - file.tell()
+        return None
+
+    def _has_text_of_others(self, path: str) -> bool:
+        """As a log that another program has written to, or has rotated."""
+        if path not in self._appended:
+            return False
+        is_replaced = self.kept[path].inode not in (0, _present(path).inode)
+        return is_replaced or self._growth(path) not in (None, 0, self._appended[path])
+
+    def destroyed(self) -> set[str]:
+        """Those that may have lost content."""
+        return {path for path in self.kept if self._growth(path) is None}
+
+    def show_in(self, tree: PrivateTree) -> None:
+        """A repeated setup must find the files as the first did, or it would append its line a second time."""
+        for path, original in sorted(self.kept.items()):
+            folder = self.kept.get(os.path.dirname(path))
+            if self.is_intact(path) or folder and not stat.S_ISDIR(folder.mode) or (
+                    not os.path.isdir(tree.located(os.path.dirname(path)))):
+                continue
+            shown = tree.make_private(path)
+            if not (os.path.isdir(shown) and not os.path.islink(shown)):
+                tree.forget_content(path)
+                with suppress(FileNotFoundError):
+                    os.remove(shown)
+            elif not stat.S_ISDIR(original.mode):
+                for inner in tree.below(path):
+                    tree.forget_content(inner)
+                shutil.rmtree(shown)
+            if stat.S_ISDIR(original.mode):
+                os.makedirs(shown, exist_ok=True)
+                os.chmod(shown, stat.S_IMODE(original.mode) | stat.S_IRWXU)
+            elif original.mode:
+                _copy(self._copy_of(path), shown)
 
     def is_intact(self, path: str) -> bool:
         if (mode := self.kept[path].mode) == _present(path).mode:
@@ -111,7 +167,7 @@ class Originals:
         """A folder stays if others have put something there."""
         removed = []
         for path in sorted(self.kept, reverse=True):
-            if not self.kept[path].mode and (mode := _present(path).mode):
+            if not self.kept[path].mode and (mode := _present(path).mode) and not self._has_text_of_others(path):
                 with suppress(OSError):
                     (os.rmdir if stat.S_ISDIR(mode) else os.remove)(path)
                     removed.append(path)
@@ -119,9 +175,13 @@ class Originals:
 
     def restore(self, only: Iterable[str] | None = None) -> str:
         """Without `only`, it also removes what is new. It discards the copies, and returns a warning or nothing."""
-        changed = [path for path in sorted(self.kept if only is None else only)
-                   if self.kept[path].mode and not self.is_intact(path)]
+        differing = [path for path in sorted(self.kept if only is None else only) if not self.is_intact(path)]
+        shared = set(filter(self._has_text_of_others, differing))
+        changed = [path for path in differing if self.kept[path].mode and path not in shared]
         for path in changed:
+            if os.path.isfile(later := self._copy_of(path, _SHARED)):
+                os.replace(later, self._copy_of(path))
+                shared.add(path)
             with suppress(OSError):
                 self._put_back(path)
         for path in reversed(changed):  # at last, since a folder may be read-only
@@ -131,7 +191,8 @@ class Originals:
         failed = [path for path in changed if not self.is_intact(path)]
         removed = self._remove_new() if only is None and not failed else []  # a new file may be the only backup
         outcomes = {"has restored": sorted({*changed} - {*failed}), "has removed the new": removed,
-                    "could not restore": failed}
+                    "could not restore": failed,
+                    "cannot tell the test's appended text from that of others, and has left both in": sorted(shared)}
         text = "".join(f" Lockstep {verb} {_listed(paths)}." for verb, paths in outcomes.items() if paths)
         if failed and os.path.isdir(self._folder):
             os.rename(self._folder, self._lasting_folder)
@@ -139,5 +200,5 @@ class Originals:
         elif os.path.exists(self._index):
             os.remove(self._index)  # first, so that nobody restores from a part of the copies
             shutil.rmtree(self._folder, ignore_errors=True)
-        self.kept = {}
+        self.kept, self._appended = {}, {}
         return text and "In the simulation, the test may not have cleaned up as usual." + text

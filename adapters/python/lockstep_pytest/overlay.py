@@ -5,15 +5,26 @@ import glob
 import io
 import os
 import pathlib
+import re
 import sys
 import tempfile
 from contextlib import contextmanager
 from functools import update_wrapper
 from typing import Any, Callable, Iterator
 
-LOOK_UPS = ("stat", "lstat", "access", "listdir", "scandir", "readlink", "chdir", "statvfs", "getxattr", "listxattr")
+LOOK_UPS = ("stat", "lstat", "access", "listdir", "scandir", "readlink", "chdir", "statvfs", "getxattr", "listxattr",
+            "pathconf")
 EDITS = ("chmod", "fchmod", "chown", "fchown", "lchown", "utime", "setxattr", "removexattr", "truncate")
 _OTHERS = ("open", "remove", "unlink", "rmdir", "rename", "replace", "link", "symlink", "mkdir", "mkfifo", "mknod")
+HANDLED = (*LOOK_UPS, *EDITS, *_OTHERS)
+# These use no file by its name, or start a program, which has a guard of its own.
+_UNRELATED = ("fspath", "splice", "copy_file_range", "execv", "execve", "posix_spawn", "posix_spawnp")
+
+
+def _file_functions() -> set[str]:
+    """With those that are not handled, as of a newer Python, so that they can be refused."""
+    return {*HANDLED, *(name for name, value in vars(os).items() if name not in _UNRELATED and re.search(
+        r"\b(path|src)\b", getattr(value, "__text_signature__", None) or ""))}
 
 
 class _Redirected:
@@ -51,7 +62,7 @@ class Overlay:
         self.is_bypassed = False
 
     def install(self) -> None:
-        functions = {name: _Redirected(self, getattr(os, name)) for name in (*LOOK_UPS, *EDITS, *_OTHERS)}
+        functions = {name: _Redirected(self, getattr(os, name)) for name in sorted(_file_functions())}
         for able in (os.supports_fd, os.supports_dir_fd, os.supports_follow_symlinks, os.supports_effective_ids):
             able.update([function for name, function in functions.items() if getattr(os, name) in able])
         vars(os).update(functions)

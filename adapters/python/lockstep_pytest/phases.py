@@ -23,7 +23,6 @@ class Phases:
         self.has_broken_body = False
         self._has_begun = False
         self.is_in_body = False
-        self._requests_of_body = 0
 
     @property
     def is_repeated(self) -> bool:
@@ -37,8 +36,8 @@ class Phases:
 
     @property
     def has_simulated_replies(self) -> bool:
-        """Whether such code may take the simulated servers' data for that of the real ones."""
-        return not self.is_in_body and self._process.requests > self._requests_of_body
+        """Any later code may take one for a real server's, through a variable or a cache."""
+        return self._process.has_used_server
 
     def begin_test(self, item: pytest.Item) -> None:
         self._has_begun = True
@@ -64,13 +63,12 @@ class Phases:
 
     @contextmanager
     def _body(self) -> Iterator[None]:
-        self.is_in_body, before = True, self._process.requests
+        self.is_in_body = True
         try:
             with self.noting_errors():
                 yield
         finally:
             self.is_in_body = False
-            self._requests_of_body += self._process.requests - before
 
     @pytest.hookimpl(hookwrapper=True)
     def pytest_pyfunc_call(self) -> Generator[None, Any, None]:

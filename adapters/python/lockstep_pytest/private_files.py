@@ -50,6 +50,11 @@ class PrivateFiles(FileCalls):
         elif self._evades(event, arguments):
             refuse(f"this way of writing to the file {arguments[0]} cannot be simulated, since all runs would "
                    "share it: use open(), or sim.recorder() in its place")
+        elif event == "open" and not self._overlay.is_bypassed and not isinstance(arguments[0], int) and (
+                places.is_own(sys._getframe(1))):  # as by io.FileIO
+            with self._overlay.bypassed():
+                if path := self._path("open", arguments[0], None):
+                    self._note_read("reads", path)
 
     def _note_pipe(self, path: str) -> None:
         refuse(f"the pipe {path} cannot be simulated: use Redis or sim.recorder() in its place")

@@ -36,6 +36,7 @@ class ApplicationProcess(Process):
         super().__init__("setup", 0, [])
         self.role = "setup"  # or "process", or "check"
         self.requests = 0
+        self.has_used_server = False
         self.abort = Abort()
         self.main: Any = None  # the greenlet or coroutine of its function
         self.main_thread: greenlet | None = None
@@ -266,6 +267,7 @@ class ApplicationProcess(Process):
             self.refuse(f"the handler of {handling.recorder} would crash and pause with its caller, so it can have no "
                         "effects of its own: compute the response from the request and the recorder's `calls`")
         self.requests += 1
+        self.has_used_server |= action != "explore"
         task = asyncio.current_task() if asyncio._get_running_loop() else None
         outermost = task and getattr(task.get_coro(), "cr_frame", None)
         frames = outwards(sys._getframe(2), outermost and outermost.f_back)

@@ -1,14 +1,16 @@
 """Decides which of the setup's changes reach the real files. The others go to copies, which it sees in their place.
 
 Code that Lockstep repeats changes no real file: a second rename would overwrite the backup that the first has made.
-A fixture that has heard from a simulated server destroys none: it may delete the uploads that no row names.
+A test that has used a simulated server destroys none: any of its code may delete the uploads that no row names.
 """
 
 import fcntl
 import filecmp
+import io
 import logging.handlers
 import os
 import sys
+import weakref
 from contextlib import suppress
 from typing import Any, Iterator
 
@@ -43,7 +45,6 @@ class SetupFiles(FileCalls):
         self._temporary = {self._folder, os.path.realpath(sys.pycache_prefix or self._folder)}
         self._originals = Originals(self._folder)
         self._changed_by_body: set[str] = set()
-        self._destroyed_after_reply: set[str] = set()  # the user's again by then, as after a move aside and back
         self._databases: set[str] = set()
         self._changed: set[str] = set()  # real files, which the test must be able to restore
         self._created: set[str] = set()  # those of them that hold nothing older than the test
@@ -51,16 +52,24 @@ class SetupFiles(FileCalls):
         self._withheld: dict[str, str] = {}  # with the place that would have changed each
 
     def install(self) -> None:
+        if IMPORT_AS:
+            (of_first_setup := Originals(self._folder)).load()
+            of_first_setup.show_in(self.tree)
         self._overlay.install()
         self._overlay.handler = self._call
         self._protect_logs()
-        if IMPORT_AS:
-            sys.addaudithook(self._audit)
+        sys.addaudithook(self._audit)
 
     def _audit(self, event: str, arguments: tuple[Any, ...]) -> None:
-        if self._evades(event, arguments) and self._overlay.handler == self._call and (
-                not is_within(os.path.realpath(os.fsdecode(arguments[0])), self._temporary)):
-            refuse(f"this way of writing to the file {arguments[0]} would change the real one again: use open()")
+        if self._overlay.handler != self._call or not self._evades(event, arguments):
+            return
+        with self._overlay.bypassed():
+            for named in arguments[:2 if event == "os.rename" else 1]:
+                path = self.tree.resolved(os.fsdecode(named), event not in ("os.remove", "os.rename"))
+                if IMPORT_AS and not is_within(path, self._temporary):
+                    refuse(f"this way of writing to the file {named} would change the real one again: use open()")
+                for one in self.tree.below(path) if event == "os.rename" else [path]:
+                    self._keep(one, appends=event == "open" and bool(arguments[2] & os.O_APPEND))
 
     def _protect_logs(self) -> None:
         """Each application test would rotate or truncate the session's file again."""
@@ -79,7 +88,29 @@ class SetupFiles(FileCalls):
         __tracebackhide__ = True
         if real.__name__ in LOOK_UPS and not self.tree.private:
             return real(*args, **kwargs)
-        return super()._call(real, *args, **kwargs)
+        result = super()._call(real, *args, **kwargs)
+        if isinstance(result, io.IOBase):
+            buffer = getattr(result, "buffer", result)  # it keeps the raw file open during a write
+            if isinstance(raw := getattr(buffer, "raw", None), io.FileIO) and "a" in raw.mode:
+                self._count_writes(raw)
+        return result
+
+    def _count_writes(self, file: io.FileIO) -> None:
+        """An append can be undone only if nobody else has written to the file."""
+        with self._overlay.bypassed():
+            path = os.readlink(f"/proc/self/fd/{(descriptor := file.fileno())}")
+        reference = weakref.ref(file)  # a cycle would delay its closing
+
+        def write(data: Any) -> int:
+            alive = reference()  # the garbage collector clears it before the last flush
+            size = io.FileIO.write(alive, data) if alive else os.write(descriptor, data)
+            if self._overlay.handler == self._call:
+                with self._overlay.bypassed():
+                    self._originals.count_appended(path, size)
+            return size
+
+        if path in self._originals.kept:
+            setattr(file, "write", write)
 
     def _database(self, path: str) -> str:
         if self._prepare(path) != path:
@@ -88,25 +119,16 @@ class SetupFiles(FileCalls):
                 self.tree.fill(path + "-wal")
         else:  # the database alone may lack its last transactions
             for suffix in _SQLITE_LOGS:
-                self._keep(path + suffix, destroys=False)
+                self._keep(path + suffix)
             self._databases.add(path)
         return super()._database(path)
 
-    def _open(self, call: Call, path: str, flags: int) -> Any:
-        descriptor = super()._open(call, path, flags)
-        if flags & os.O_APPEND and flags & os.O_RDWR and path in self._changed and not self.tree.is_private(path):
-            self._keep(path, destroys=False)  # it may be read and then truncated
-        return descriptor
-
-    def _keep(self, path: str, destroys: bool = True) -> None:
+    def _keep(self, path: str, appends: bool = False) -> None:
         if is_within(path, self._temporary):
             return
-        is_first = path not in self._originals.kept
-        if destroys and self._phases.has_simulated_replies and (is_first or self._originals.is_intact(path)):
-            self._destroyed_after_reply.add(path)
-        if is_first and self._phases.is_in_body:
+        if path not in self._originals.kept and self._phases.is_in_body:
             self._changed_by_body.add(path)
-        self._originals.keep(path)
+        self._originals.keep(path, appends)
 
     def _is_protected(self, path: str) -> bool:
         if is_within(path, self._temporary):
@@ -135,10 +157,7 @@ class SetupFiles(FileCalls):
             self.tree.make_private(os.path.dirname(path))
         if self._needs_copy(path, change):
             return self._copy(path, change)
-        if change == "append":
-            self._originals.note_append(path)
-        else:
-            self._keep(path)
+        self._keep(path, appends=change == "append")
         if not os.path.lexists(path):
             self._created.add(path)
         self._changed.add(path)
@@ -201,6 +220,8 @@ class SetupFiles(FileCalls):
 
     def restore(self) -> str:
         """After the test. Returns a warning or nothing."""
+        if IMPORT_AS:  # the copies are those of the first setup
+            return ""
         with self._overlay.bypassed():
             if self._phases.has_broken_fixture:
                 return self._originals.restore()
@@ -211,7 +232,9 @@ class SetupFiles(FileCalls):
             # A database must match its log, which only the restoration of all files would remove.
             in_use = {path + suffix for path in self._databases if os.path.exists(path + "-wal")
                       for suffix in ("", *_SQLITE_LOGS)}
-            paths = diverged | unfinished | self._destroyed_after_reply
+            # Also the changes before the first reply: it may have decided what becomes of their backups.
+            destroyed = self._originals.destroyed() if self._phases.has_simulated_replies else set()
+            paths = diverged | unfinished | destroyed
             logs = {path + suffix for path in paths & self._databases for suffix in _SQLITE_LOGS}
             return self._originals.restore((paths | logs).intersection(self._originals.kept) - in_use)
 
@@ -220,5 +243,5 @@ class SetupFiles(FileCalls):
         with self._overlay.bypassed():
             files = {place: path for path, place in sorted(self._withheld.items()) if not self._is_like_real(path)}
         for place, path in files.items():
-            yield place, (f"This line has changed only a private copy of {path}. The fixtures of this test have used "
+            yield place, (f"This line has changed only a private copy of {path}. This test has used "
                           "simulated servers, whose data says nothing about your real files.")

@@ -30,9 +30,17 @@ def remove(path: Path) -> object:
 
 def steps(top: Path, choose: Callable[..., Any], folders: list[Path]) -> Iterator[object]:
     path, backup = top / choose(["file", "folder"]), choose([top, *folders]) / f"{top.name}.saved"
-    if (way := choose(["move", "copy", "memory"])) == "memory":
+    if (way := choose(["move", "copy", "memory", "append"])) == "append":
+        content = (path := top / "file").read_text()
+        for _ in range(3):
+            with open(path, "a") as file:
+                file.write("for tests")
+            yield None
+        yield path.write_text(content)
+        return
+    if way == "memory":
         content = (path := top / "folder/a").read_text()
-        with open(path, choose(["w", "r+", "a+"])) as file:
+        with open(path, choose(["w", "r+", "a", "a+"])) as file:
             file.truncate(0)
         yield None
         yield path.unlink()
@@ -92,8 +100,32 @@ def served(sim: Any, tmp_path: Path) -> Iterator[None]:
 
 def test_refused_body(sim: Any, served: None, tmp_path: Path) -> None:
     shutil.move("data/2", tmp_path)
+    for name in ("shared.log", "removed.log") if sim else ():
+        with open(name, "a") as log, sim._child._overlay.bypassed(), open(name, "a") as of_another:
+            print("of the test", file=log)
+            print("of another program", file=of_another)
+    Path("removed.log").unlink()
     subprocess.run("true")
     shutil.move(tmp_path / "2", "data")
+
+
+@pytest.fixture(scope="class")
+def cache(tmp_path_factory: pytest.TempPathFactory) -> Iterator[dict[str, bool]]:
+    """It asks no server itself."""
+    choose, folder, replies = random.Random(0).choice, tmp_path_factory.mktemp("saved"), dict[str, bool]()
+    paths = {top / choose(["file", "folder"]): folder / top.name for top in sorted(Path("data").iterdir())}
+    for path, backup in paths.items():
+        choose([shutil.move, copy, lambda *_: os.utime(path), lambda *_: None])(path, backup)
+    yield replies
+    for path, backup in paths.items():
+        if not replies["in use"]:
+            remove(path if path.exists() else backup)
+        elif not path.exists():
+            shutil.move(backup, path)
+
+
+def test_cached_reply(sim: Any, cache: dict[str, bool]) -> None:
+    cache["in use"] = IS_ORDINARY or sim.redis.exists("in use")
 
 
 def test_stopped(sim: Any, stopped: None) -> None:

@@ -23,8 +23,14 @@ def pytest_sessionstart() -> None:
     change("start", "sessionstart")
 
 
+def change_for_good(item: pytest.Item, moment: str) -> None:
+    """After a test that uses a simulated server, Lockstep would restore the files."""
+    if "without_orphans" not in getattr(item, "fixturenames"):
+        change("test", f"{moment} {item.name}")
+
+
 def pytest_runtest_call(item: pytest.Item) -> None:
-    change("test", f"hook {item.name}")
+    change_for_good(item, "hook")
 
 
 @pytest.fixture(scope="session", autouse=True)
@@ -37,11 +43,11 @@ def of_session() -> Iterator[None]:
 
 @pytest.fixture(autouse=True)
 def of_function(request: pytest.FixtureRequest) -> Iterator[None]:
-    change("test", f"setup {request.node.name}")
+    change_for_good(request.node, "setup")
     print(request.node.name, file=log)
     with swapped("function"):
         yield
-    change("test", f"teardown {request.node.name}")
+    change_for_good(request.node, "teardown")
 
 
 @pytest.fixture(scope="module")

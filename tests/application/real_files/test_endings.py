@@ -3,6 +3,7 @@ import os
 import subprocess
 import threading
 import uuid
+from pathlib import Path
 
 from changes import change
 
@@ -11,10 +12,27 @@ from lockstep_pytest import Simulation
 WORKER = uuid.uuid4().hex
 
 
+def described() -> dict[Path, object]:
+    paths = [Path(top, name) for top, folders, files in os.walk("data/test") for name in folders + files]
+    return {path: path.readlink() if path.is_symlink() else path.is_dir() or path.read_text() for path in paths}
+
+
+def described_for_real(sim: Simulation) -> dict[Path, object]:
+    with sim._child._overlay.bypassed():
+        return described()
+
+
 def test_repeated_setup(sim: Simulation) -> None:
     change("test", "body")
     if sim:
-        sim.processes(lambda: (change("process", "work"), sim.redis.set("worker", WORKER)))
+        seen, real = described(), described_for_real(sim)
+
+        def work() -> None:
+            change("process", "work")
+            sim.redis.set("worker", WORKER)
+            assert seen == real, "the repeated setup has come to other files than the first"
+
+        sim.processes(work)
         sim.explore("", max_runs=1)
 
 

@@ -14,7 +14,8 @@ async function observe(label) {
     ...redisClients.map((client) => client.get("stock")),
     ...sqlClients.map(async (client) => (await client.query("SELECT current_user")).rows[0]?.current_user),
   ]);
-  appendFileSync("seen.txt", `${label} ${process.env.REDIS_URL} ${values}\n`);
+  // Anywhere else, Lockstep would take back the line of a refused hook.
+  appendFileSync("node_modules/seen.txt", `${label} ${process.env.REDIS_URL} ${values}\n`);
 }
 
 async function askInVain() {

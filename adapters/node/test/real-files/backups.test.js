@@ -14,7 +14,14 @@ const refused = () => void execFileSync("true");
 let temporary;
 
 function* steps(seed, pick) {
-  const way = pick(["move", "move", "copy", "memory"]);
+  const way = pick(["move", "move", "copy", "memory", "append"]);
+  if (way === "append") {
+    for (let count = 1; count < 4; count++) {
+      fs.appendFileSync(`data/${seed}/file`, "é");
+      yield assert.equal(fs.readFileSync(`data/${seed}/file`, "utf8"), `my file\n${"é".repeat(count)}`);
+    }
+    return fs.writeFileSync(`data/${seed}/file`, "my file\n");
+  }
   const path = `data/${seed}/${pick({ move: ["file", "folder"], copy: ["file", "folder/empty"], memory: ["folder/a"] }[way])}`;
   const backup = pick([`${path}.saved`, `${temporary}/${seed}`]);
   const content = way === "memory" && fs.readFileSync(path);

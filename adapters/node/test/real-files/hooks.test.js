@@ -12,16 +12,19 @@ async function readKey() {
   return redis.get("in use").finally(() => redis.disconnect());
 }
 
+/** After an empty reply, Lockstep would restore the files. */
+const changeForGood = (moment) => (process.env.NO_REPLY ? change("hooks", moment) : undefined);
+
 api.describe("files", () => {
-  (api.beforeAll ?? api.before)(() => change("hooks", 1));
+  (api.beforeAll ?? api.before)(() => changeForGood(1));
   api.beforeEach(async () => {
-    await change("hooks", 2);
+    await changeForGood(2);
     setAside("early");
   });
   api.afterEach(async () => {
-    await change("hooks", 3);
+    await changeForGood(3);
     if (process.env.NEEDS_REPLY) (await readKey()).trim();
-    if (!(await readKey())) await destroy("served");
+    if (!process.env.NO_REPLY && !(await readKey())) await destroy("served");
     putBack("early");
     setAside("moved");
     setAside("copied", "copyFileSync");

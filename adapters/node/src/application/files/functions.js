@@ -175,6 +175,7 @@ const functions = {
     const { isFolder } = files.get(from, "lstat");
     if (isFolder && (!options.recursive || `${to}/`.startsWith(`${from}/`))) throw systemError(options.recursive ? "EINVAL" : "EISDIR", "cp", from);
     files.makeFolder(isFolder ? to : dirname(to), true);
+    if (isFolder) files.observe("list", from);
     if (isFolder) for (const name of files.names(from)) functions.cp(files, join(from, name), join(to, name), options);
     else if (options.force !== false || options.errorOnExist || !files.find(to)) functions.copyFile(files, from, to, options.force === false ? COPYFILE_EXCL : 0);
   },
@@ -212,10 +213,15 @@ const functions = {
   readdir(files, folder, options) {
     const root = withoutLinks(pathOf(folder));
     files.observe("list", root);
-    if (!files.hasChangesIn(root)) return real;
+    if (!files.hasChangesIn(root) && !options?.recursive) return real;
     const isFolder = (/** @type {string} */ path) => files.linkStats(path, "scandir").isDirectory();
     const paths = files.names(root).map((name) => join(root, name));
-    for (const path of options?.recursive ? paths : []) if (isFolder(path)) paths.push(...files.names(path).map((name) => join(path, name)));
+    for (const path of options?.recursive ? paths : []) {
+      if (!isFolder(path)) continue;
+      files.observe("list", path);
+      paths.push(...files.names(path).map((name) => join(path, name)));
+    }
+    if (!files.hasChangesIn(root)) return real;
     if (!options?.withFileTypes) return paths.map((path) => relative(root, path));
     const typeOf = (/** @type {string} */ path) => Reflect.get(constants, isFolder(path) ? "UV_DIRENT_DIR" : "UV_DIRENT_FILE");
     return paths.map((path) => Reflect.construct(Dirent, [basename(path), typeOf(path), join(typeof folder === "string" ? folder : root, relative(root, dirname(path)))]));
@@ -242,4 +248,26 @@ const functions = {
   },
 };
 
-module.exports = { flagsOf, functions, pathOf, real };
+/** @type {(name: string) => never} */
+const refuseFunction = (name) => refuse(`fs.${name}() is not simulated, and would use the real files: use a function such as readdir, readFile or writeFile`);
+
+/**
+ * Those that change nothing, and can answer only for real files.
+ * @type {Record<string, FileFunction>}
+ */
+const readers = {
+  readlink: lookUp((files, path) => {
+    files.get(path, "readlink");
+    throw systemError("EINVAL", "readlink", path);
+  }),
+  statfs: lookUp(() => real),
+  openAsBlob(files, file) {
+    files.observe("read", pathOf(file));
+    return files.covers(pathOf(file)) ? refuseFunction("openAsBlob") : real;
+  },
+  // Imports may look for their modules in these ways.
+  glob: (files) => (files.hasStarted ? refuseFunction("glob") : real),
+  opendir: (files, folder, options) => (files.hasStarted && functions.readdir(files, folder, options) !== real ? refuseFunction("opendir") : real),
+};
+
+module.exports = { flagsOf, functions, pathOf, readers, real, refuseFunction };

@@ -1,7 +1,7 @@
 // Leads node:fs to the running process's own files. thread-pool.js builds the asynchronous functions on these.
 "use strict";
 const { currentProcess } = require("../process");
-const { functions, real } = require("./functions");
+const { functions, readers, real, refuseFunction } = require("./functions");
 const { promiseFunctions } = require("./handle");
 
 /** @type {Record<string, any>} */
@@ -23,8 +23,24 @@ const overlaid = (original, own) => (/** @type {unknown[]} */ ...args) => {
   }
 };
 
+const handled = { ...functions, ...readers };
+/** These reach a file only through the handled functions, if at all. */
+const indirect = /^((create|File)?(Read|Write)Stream|Utf8Stream|Dir|Dirent|Stats|unwatchFile|_toUnixTimestamp)$/;
+
+/** A function of a newer Node.js must not get at the real files unnoticed. */
+function refuseUnknownFunctions() {
+  for (const owner of [fs, fs.promises]) {
+    for (const name of Object.keys(owner)) {
+      if (indirect.test(name) || name.replace(/Sync$/, "") in handled || typeof owner[name] !== "function") continue;
+      Object.defineProperty(owner, name, { value: overlaid(owner[name], () => refuseFunction(name)), writable: true });
+    }
+  }
+}
+
 function installFiles() {
-  for (const [name, own] of Object.entries(functions)) {
+  refuseUnknownFunctions();
+  fs.openAsBlob &&= overlaid(fs.openAsBlob, readers.openAsBlob);
+  for (const [name, own] of Object.entries(handled)) {
     const original = fs[`${name}Sync`];
     if (original) fs[`${name}Sync`] = Object.assign(overlaid(original, own), original.native && { native: overlaid(original.native, own) });
   }

@@ -30,6 +30,7 @@ function learnsOf(reader, writer) {
   if (changes.includes(reader.kind) || !changes.includes(writer.kind) || (reader.process === writer.process && reader.life === writer.life)) return false;
   if (reader.path !== (reader.kind === "list" ? dirname(writer.path) : writer.path)) return false;
   if (reader.kind === "read" || writer.kind === "write") return true;
+  if (reader.kind === "list" && writer.kind === "folder" && writer.isDirect) return true; // A library such as glob would go on into it.
   return reader.isDirect && !(reader.kind === "look" && writer.kind === "folder");
 }
 

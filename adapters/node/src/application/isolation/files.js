@@ -1,6 +1,6 @@
 // In the test runner, code that has been given an invented reply destroys no real file: it may delete the uploads that no row names.
 // Such a change goes to an Overlay, which that code sees until an ordinary test runs. New files and appended text are real, and so
-// are the files that it has changed before, which it must be able to restore.
+// are the files that it has changed before, which it must be able to restore. restoration.js puts back what is lost in that way.
 "use strict";
 const { dirname } = require("node:path");
 const { setImmediate } = require("node:timers");
@@ -12,14 +12,15 @@ const { builtIn } = require("../runners/detect");
 const { currentBody, currentHook } = require("../test-context");
 const { isAwake, isBackground, whenAwake } = require("./background");
 const { hasInventedReply, isInIsolatedHook, isIsolated } = require("./hooks");
-const { below } = require("./originals");
-const { currentOriginals, isWithin, notePrivateChange, noteUninformedChange, restoration } = require("./restoration");
+const { attempt, below } = require("./originals");
+const { countAppended, currentOriginals, isWithin, notePrivateChange, restoration, wholeFile } = require("./restoration");
 const { warnAtOnce } = require("./warnings");
 
 /** @type {Record<string, any>} */
 const fs = builtIn("node:fs");
 const { constants, lstatSync, readlinkSync, realpathSync } = fs;
 const unguardedKey = Symbol.for("lockstep.unguarded");
+const startMs = Date.now();
 
 /** @typedef {"read" | "add" | "destroy"} Use of a file that exists */
 
@@ -96,17 +97,34 @@ function affectedBy(name, paths) {
 function keepOriginals(name, args, files, isGuarded) {
   if (files.every(({ use }) => use === "read")) return;
   const all = currentOriginals(isGuarded);
-  if ((flagsOfCall(name, args) & (constants.O_APPEND | constants.O_TRUNC | constants.O_RDWR)) === constants.O_APPEND) {
-    return all.forEach((originals) => originals.noteAppend(files[0].path));
-  }
-  const isUninformed = isGuarded && hasInventedReply() && files.some(({ use }) => use === "destroy");
+  const appends = (flagsOfCall(name, args) & (constants.O_APPEND | constants.O_TRUNC)) === constants.O_APPEND;
   // Both ends of a move count even if one is not guarded, or the only copy could be taken for a new file.
   const paths = name === "rename" ? args.slice(0, 2).map(pathOf) : files.map(({ path }) => path);
   for (const path of affectedBy(name, paths)) {
-    if (isUninformed && !isWithin(path, created)) noteUninformedChange(path);
-    let copy;
-    for (const originals of all) copy = originals.keep(path, copy);
+    let copy = isGuarded || wholeFile.kept.has(path) || !isRecent(path) ? wholeFile.keep(path, appends) : undefined;
+    for (const originals of all) copy = originals.keep(path, appends, copy);
   }
+}
+
+/** @param {string} path which an ordinary test or another program may have changed unseen. Then a copy would not be the original */
+function isRecent(path) {
+  const stats = realStats(path, lstatSync);
+  return Boolean(stats && (stats.isDirectory() ? stats.birthtimeMs : stats.ctimeMs) > startMs);
+}
+
+/** @type {(name: string, args: any[]) => number} */
+function sizeOfWrite(name, [, data, option, length]) {
+  if (Array.isArray(data)) return data.reduce((sum, part) => sum + Buffer.byteLength(part), 0);
+  if (typeof data === "string") return Buffer.byteLength(data, name === "write" ? length : (option?.encoding ?? option));
+  return name === "write" && typeof length === "number" ? length : (data?.byteLength ?? 0);
+}
+
+/** @type {(name: string, args: any[]) => void} before a real call */
+function countWrite(name, args) {
+  if (isNested || restoration.isRunning || !/^(writev?|writeFile|appendFile)$/.test(name)) return;
+  const file = args[0]?.fd ?? args[0];
+  const path = () => attempt(() => (typeof file === "number" ? readlinkSync(`/proc/self/fd/${file}`) : fileOf(name, file))) ?? "";
+  unguarded(() => countAppended(path, () => sizeOfWrite(name, args)));
 }
 
 function currentOverlay() {
@@ -125,7 +143,8 @@ function isPrivate(name, args) {
   const uses = usesOf(name, args);
   if (!overlay && uses.every((use) => use === "read")) return false;
   const isGuarded = isWithoutServers();
-  if (!isGuarded && !currentHook()) return false;
+  const isOrdinary = !isGuarded && !currentHook();
+  if (isOrdinary && !(hasInventedReply() && ownFrames().length > 0)) return false;
   const files = uses.flatMap((use, index) => [fileOf(name, args[index]) ?? []].flat().map((path) => ({ path, use })));
   if (isGuarded && name !== "link" && name !== "symlink") {
     const spared = files.filter(({ path, use }) => use === "destroy" && hasInventedReply() && isUsers(path));
@@ -138,6 +157,7 @@ function isPrivate(name, args) {
     }
   }
   keepOriginals(name, args, files, isGuarded);
+  if (isOrdinary) return false;
   for (const { path, use } of files) {
     if (name === "rename") created.delete(path);
     else if (use !== "read" && !isChanged(path) && !realStats(path)) created.add(path);
@@ -175,19 +195,24 @@ function noteResult(name, result) {
   const path = unguarded(() => pathOf(result.path ?? result));
   changed.add(path);
   created.add(path);
-  for (const originals of currentOriginals(isWithoutServers())) originals.kept.set(path, { mode: 0 });
+  for (const originals of [wholeFile, ...currentOriginals(isWithoutServers())]) originals.kept.set(path, { mode: 0 });
   return result;
 }
 
 /** @typedef {(name: string, original: Function, args: any[]) => unknown} Guard */
 
 /** @type {Guard} */
-const guardSync = (name, original, args) => (goesToOverlay(name, args) ? callOverlay(name, args) : noteResult(name, unguarded(() => original(...args))));
+function guardSync(name, original, args) {
+  if (goesToOverlay(name, args)) return callOverlay(name, args);
+  countWrite(name, args);
+  return noteResult(name, unguarded(() => original(...args)));
+}
 
 /** @type {Guard} */
 function guardCallback(name, original, args) {
   const [rest, callback] = typeof args.at(-1) === "function" ? [args.slice(0, -1), args.at(-1)] : [args, () => {}];
   if (!goesToOverlay(name, rest)) {
+    if (!name.endsWith("File")) countWrite(name, rest); // Those call fs.write.
     if (name !== "mkdtemp") return original(...args);
     return original(...rest, (/** @type {unknown} */ error, /** @type {unknown} */ folder) => callback(error, noteResult(name, folder)));
   }
@@ -201,6 +226,7 @@ function guardCallback(name, original, args) {
 /** @type {Guard} */
 function guardPromise(name, original, args) {
   if (goesToOverlay(name, args)) return promiseFunctions[name]?.(...args) ?? new Promise((resolve) => resolve(callOverlay(name, args)));
+  countWrite(name, args);
   return name.startsWith("mkdtemp") ? original(...args).then((/** @type {unknown} */ folder) => noteResult(name, folder)) : original(...args);
 }
 

@@ -8,7 +8,7 @@ const { simulatedHooks } = require("../advice");
 const { HookContext, currentHook } = require("../test-context");
 const { warnOfAddons } = require("./addons");
 const { rest, wake } = require("./background");
-const { noteFailedBody, noteInterruption } = require("./restoration");
+const { noteFailedBody, noteInterruption, wholeFile } = require("./restoration");
 const { warn } = require("./warnings");
 
 /** @typedef {"ordinary" | "application" | "both"} Audience the tests that a hook runs for */
@@ -25,7 +25,6 @@ let runningHooks = 0;
 let withheld = 0;
 let answered = 0;
 let hasExcused = false;
-let hasInvented = false;
 
 /** @type {(application: boolean, ordinary: boolean) => Audience} */
 const audienceOf = (application, ordinary) => (!application ? "ordinary" : ordinary ? "both" : "application");
@@ -39,11 +38,11 @@ const isIsolated = () => isInIsolatedHook() || runningHooks > 0;
  */
 function noteAnswer(isAboutData) {
   answered++;
-  hasInvented ||= isAboutData;
+  wholeFile.hasInventedReply ||= isAboutData;
 }
 
 /** Any later code may use it, through a variable. A refusal counts, since a hook may catch it. */
-const hasInventedReply = () => hasInvented;
+const hasInventedReply = () => wholeFile.hasInventedReply;
 
 /** @param {string} what a hook has asked for in vain */
 function withhold(what) {
@@ -54,7 +53,7 @@ function withhold(what) {
 /** @param {string} what */
 function refusal(what) {
   withhold(what);
-  hasInvented = true;
+  wholeFile.hasInventedReply = true;
   noteInterruption();
   return new Error(`${what} is not allowed in a hook of an application test`);
 }

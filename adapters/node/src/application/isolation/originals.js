@@ -64,40 +64,58 @@ class Originals {
   kept = new Map();
   /** @type {string | undefined} of the copies */
   folder;
-  /** @type {Map<string, number | undefined>} before the first append; undefined if that created the file */
-  #sizes = new Map();
+  /** @type {Map<string, number>} the tests' own bytes, in the files that they have only appended to */
+  appended = new Map();
+  /** @type {Map<string, string | undefined>} later copies, with what others have appended */
+  #laterCopies = new Map();
   #hasFailed = false;
 
-  /** @param {string} path of an append. That alone is never undone, since others may write to the same log */
-  noteAppend(path) {
-    if (!this.#sizes.has(path)) this.#sizes.set(path, present(path)?.size);
-  }
-
   /**
-   * Before any other change. Of a folder, it does not keep what is in it.
+   * Before any change. Of a folder, it does not keep what is in it.
    * @param {string} path
+   * @param {boolean} appends
    * @param {string} [shared] a copy of its present content
    * @returns {string | undefined} the same, for the next Originals
    */
-  keep(path, shared) {
-    if (this.kept.has(path)) return shared;
-    const [parent, size] = [this.kept.get(dirname(path)), this.#sizes.get(path)];
-    const isNew = (parent && !isFolder(parent)) || (this.#sizes.has(path) && size === undefined);
-    const stats = isNew ? undefined : present(path);
-    const copy = stats?.isFile() ? attempt(() => this.#copy(path, size, shared)) : undefined;
+  keep(path, appends, shared) {
+    if (this.kept.has(path)) {
+      if (appends) return shared;
+      if (this.#hasTextOfOthers(path)) this.#laterCopies.set(path, attempt(() => this.#copy(path, shared, ".lockstep-later")));
+      this.appended.delete(path);
+      return shared;
+    }
+    const parent = this.kept.get(dirname(path));
+    const stats = parent && !isFolder(parent) ? undefined : present(path);
+    const copy = stats?.isFile() ? attempt(() => this.#copy(path, shared)) : undefined;
     this.kept.set(path, { mode: stats?.mode ?? 0, inode: stats?.ino, copy, link: stats?.isSymbolicLink() ? fs.readlinkSync(path) : undefined });
-    return (size === undefined && copy) || shared;
+    if (appends) this.appended.set(path, 0);
+    return copy ?? shared;
   }
 
-  /** @type {(path: string, size?: number, shared?: string) => string} */
-  #copy(path, size, shared) {
+  /** @type {(path: string, shared?: string, suffix?: string) => string} */
+  #copy(path, shared, suffix = "") {
     this.folder ??= fs.realpathSync.native(fs.mkdtempSync(join(temporary, "lockstep-originals-")));
-    const copy = this.folder + path;
+    const copy = this.folder + path + suffix;
     fs.mkdirSync(dirname(copy), { recursive: true });
-    if (shared && size === undefined) fs.linkSync(shared, copy);
+    if (shared) fs.linkSync(shared, copy);
     else copyWithTimes(path, copy);
-    if (size !== undefined && size < fs.statSync(copy).size) fs.truncateSync(copy, size);
     return copy;
+  }
+
+  /** @type {(path: string) => number | undefined} in bytes, if the file was only opened to append, and still begins with all that it had */
+  growth(path) {
+    if (!this.appended.has(path)) return undefined;
+    return attempt(() => {
+      const [before, now] = [fs.readFileSync(this.kept.get(path)?.copy ?? "/dev/null"), fs.readFileSync(path)];
+      return before.equals(now.subarray(0, before.length)) ? now.length - before.length : undefined;
+    });
+  }
+
+  /** @param {string} path such as a log that another program has written to, or has rotated */
+  #hasTextOfOthers(path) {
+    if (!this.appended.has(path)) return false;
+    const isReplaced = ![undefined, present(path)?.ino].includes(this.kept.get(path)?.inode);
+    return isReplaced || ![undefined, 0, this.appended.get(path)].includes(this.growth(path));
   }
 
   /** @param {string} path */
@@ -111,20 +129,25 @@ class Originals {
 
   /** @param {(path: string) => boolean} isWanted */
   restore(isWanted) {
-    const changed = [...this.kept].filter(([path, { mode }]) => mode && isWanted(path) && !this.isIntact(path)).sort(([a], [b]) => (a < b ? -1 : 1));
-    for (const [path, original] of changed) attempt(() => putBack(path, original));
+    const differing = [...this.kept].filter(([path, { mode }]) => mode && isWanted(path) && !this.isIntact(path)).sort(([a], [b]) => (a < b ? -1 : 1));
+    const shared = differing.map(([path]) => path).filter((path) => this.#hasTextOfOthers(path) || this.#laterCopies.get(path));
+    const changed = differing.filter(([path]) => !this.#hasTextOfOthers(path));
+    for (const [path, original] of changed) {
+      original.copy = this.#laterCopies.get(path) ?? original.copy;
+      attempt(() => putBack(path, original));
+    }
     // At last, since a folder may be read-only.
     for (const [path, original] of changed) if (isFolder(original) && present(path)?.isDirectory()) attempt(() => fs.chmodSync(path, original.mode));
     /** @type {{restored: string[], failed: string[]}} */
     const result = { restored: [], failed: [] };
     for (const [path] of changed) result[this.isIntact(path) ? "restored" : "failed"].push(path);
     this.#hasFailed ||= result.failed.length > 0;
-    return result;
+    return { ...result, shared };
   }
 
   /** A folder stays if others have put something there. */
   removeNew() {
-    const paths = [...this.kept].flatMap(([path, { mode }]) => (!mode && present(path) ? [path] : [])).sort();
+    const paths = [...this.kept].flatMap(([path, { mode }]) => (!mode && present(path) && !this.#hasTextOfOthers(path) ? [path] : [])).sort();
     for (const path of [...paths].reverse()) attempt(() => (present(path)?.isDirectory() ? fs.rmdirSync(path) : fs.unlinkSync(path)));
     return paths.filter((path) => !present(path));
   }
@@ -135,8 +158,9 @@ class Originals {
     this.folder = undefined;
     this.#hasFailed = false;
     this.kept.clear();
-    this.#sizes.clear();
+    this.appended.clear();
+    this.#laterCopies.clear();
   }
 }
 
-module.exports = { Originals, below };
+module.exports = { Originals, attempt, below };

@@ -23,6 +23,8 @@ const listed = (paths) => paths.slice(0, maxNames).map(shorten).join(", ") + (pa
 class Scope extends Originals {
   isOpen = false;
   isInterrupted = false;
+  /** Then no content may be lost, even by an earlier change: the reply may have decided what becomes of its backup. */
+  hasInventedReply = false;
   /** @type {Set<string>} to be restored even without an interruption, with all that is in them */
   doubtful = new Set();
 
@@ -38,11 +40,14 @@ class Scope extends Originals {
   }
 
   #restoreAndWarn() {
-    const { restored, failed } = this.restore((path) => this.isInterrupted || isWithin(path, this.doubtful));
+    const { restored, failed, shared } = this.restore(
+      (path) => this.isInterrupted || isWithin(path, this.doubtful) || (this.hasInventedReply && this.growth(path) === undefined),
+    );
     // A later run would take a backup that is left for its own. But after a failure, it may be the only one.
     const removed = this.isInterrupted && restored.length > 0 && failed.length === 0 ? this.removeNew() : [];
     const outcomes = Object.entries({ "has restored": restored, "has removed the new": removed, "could not restore": failed });
     const sentences = outcomes.flatMap(([verb, paths]) => (paths.length > 0 ? [`Lockstep ${verb} ${listed(paths)}`] : []));
+    if (shared.length > 0) sentences.push(`Lockstep cannot tell the test's appended text from that of others, and has left both in ${listed(shared)}`);
     if (failed.length > 0 && this.folder) sentences.push(`The copies that it could make are in ${this.folder}`);
     if (sentences.length > 0) warnAtOnce(["an application test may not have cleaned up as usual", ...sentences].join(". "));
   }
@@ -52,6 +57,8 @@ class Scope extends Originals {
 const [test, series] = [new Scope(), new Scope()];
 /** What simulated processes repeat. */
 const [suiteHooks, testHooks, body] = [new Scope(), new Scope(), new Scope()];
+/** All code of the test file, since a variable may carry an invented reply to a shared hook or an ordinary test. */
+const wholeFile = new Scope();
 
 function openScopes() {
   if (isAwake()) return [];
@@ -77,9 +84,12 @@ const noteInterruption = () => openScopes().forEach((scope) => (scope.isInterrup
 const notePrivateChange = (path) => openScopes().forEach((scope) => scope.doubtful.add(path));
 const noteFailedBody = () => body.kept.forEach((_, path) => test.doubtful.add(path));
 
-/** @param {string} path that code with an invented reply is about to change. A file that a hook has put back is the user's again */
-function noteUninformedChange(path) {
-  if (series.isOpen && series.isIntact(path)) series.doubtful.add(path);
+/** @type {(pathOfFile: () => string, size: () => number) => void} an append can be undone only if nobody else has written to the file */
+function countAppended(pathOfFile, size) {
+  for (const { appended } of [test, series, wholeFile].filter((scope) => scope.appended.size > 0)) {
+    const path = pathOfFile();
+    if (appended.has(path)) appended.set(path, Number(appended.get(path)) + size());
+  }
 }
 
 /** Before the first hook of an application test. */
@@ -91,10 +101,12 @@ function endFile() {
   endTest();
   series.close();
   suiteHooks.close();
+  wholeFile.close();
 }
 
 module.exports = {
   beginTest,
+  countAppended,
   currentOriginals,
   endFile,
   endTest,
@@ -103,7 +115,7 @@ module.exports = {
   noteFailedBody,
   noteInterruption,
   notePrivateChange,
-  noteUninformedChange,
   restoration,
   unrepeatedFiles,
+  wholeFile,
 };
