@@ -1,3 +1,4 @@
+// A run as far as it has got at one instant.
 #pragma once
 
 #include "sim/report/picture/recording.hpp"
