@@ -10,15 +10,24 @@ namespace {
 
 bool is_inside_at_end(const Acquisition& one) { return one.granted && one.why_ended == BeliefEnd::still_inside; }
 
-/// Indices of acquisitions. Any end interrupts clients that work for ever, so theirs count only if they are overdue:
-/// expired, or longer than half the run.
+/// A fault that recurs has shown its consequences before, but one that occurs once has not.
+bool has_met_single_fault(const Acquisition& holder, const Scenario& scenario, const Run& run) {
+  for (std::size_t i = 0; i < std::min(scenario.faults.size(), run.fault_begins.size()); ++i)
+    if (!scenario.faults[i].rate && !scenario.faults[i].every && run.fault_begins[i] >= holder.started.at &&
+        run.fault_begins[i] <= run.trace.end())
+      return true;
+  return false;
+}
+
+/// Indices of acquisitions. Any end interrupts clients that work for ever, so theirs count only if they have
+/// expired, have lasted for half the run, or have met a fault.
 std::vector<std::size_t> interrupted_holders(const Scenario& scenario, const Run& ended) {
   std::vector<std::size_t> holders;
   const std::span<const Acquisition> all = ended.history.acquisitions();
   const TrueTime end = ended.trace.end();
   for (std::size_t i = 0; i < all.size(); ++i)
     if (is_inside_at_end(all[i]) &&
-        (all[i].valid_to < end || all[i].granted.at.ns() < end.ns() / 2 || !has_endless_work(scenario)))
+        (all[i].valid_to < end || all[i].granted.at.ns() < end.ns() / 2 || has_met_single_fault(all[i], scenario, ended) || !has_endless_work(scenario)))
       holders.push_back(i);
   return holders;
 }

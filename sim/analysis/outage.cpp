@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "sim/analysis/programs.hpp"
@@ -91,9 +92,34 @@ std::optional<FinalOutage> overdue_holder(const Scenario& scenario, const Run& r
   return std::nullopt;
 }
 
-}  // namespace
+/// Clients that have had a lock, and then tried in vain for most of the run. That part of the run has tested nothing of
+/// them, whatever the reason, and even if it is within the bounds.
+std::optional<FinalOutage> excluded_clients(const Scenario& scenario, const Run& run) {
+  if (scenario.jobs) return std::nullopt;  // one worker may win every job
+  const TrueTime end = run.trace.end();
+  std::map<std::pair<Resource, ProcessId>, std::optional<TimeSpan>> attempts;  // since the client's last grant
+  Duration usual{0};  // the longest critical section, or wait that ended with a grant
+  for (const Acquisition& one : run.history.acquisitions()) {
+    const std::pair key(one.resource, one.client);
+    if (!one.granted && !attempts.contains(key)) continue;
+    std::optional<TimeSpan>& span = attempts[key];
+    const TimeSpan wait{span ? span->begin : one.started.at, one.wait_ended.at};
+    span = one.granted || one.crashed ? std::nullopt : std::optional(wait);
+    if (one.granted) usual = std::max({usual, wait.length(), one.belief_ended.at - one.granted.at});
+  }
+  FinalOutage outage;
+  for (const auto& [key, span] : attempts) {
+    if (!span || span->length() <= std::max(end.since_zero() / 2, 4 * usual)) continue;
+    outage.clients.emplace(run.trace.name_of(key.second));
+    if (outage.text.empty())
+      outage.text = fmt::format("{} could not acquire {} in the last {} of the run", run.trace.name_of(key.second),
+                                quoted(run.trace, key.first), words_of(end - span->begin));
+  }
+  if (outage.clients.size() > 1) outage.text += fmt::format(", and {} more for over half of it", outage.clients.size() - 1);
+  return outage.clients.empty() ? std::nullopt : std::optional(outage);
+}
 
-std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run, std::uint64_t events_max) {
+std::optional<FinalOutage> blocked_lock(const Scenario& scenario, const Run& run, std::uint64_t events_max) {
   const TrueTime end = run.trace.end();
   const Duration bound = run.bounds.stuck_lock;
   // A busy lock is between two holders at many instants, which are not worth a longer run.
@@ -111,6 +137,13 @@ std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run
   if (const StuckLock* stuck = stuck_in_longer_run(unended, longer, run, events_max))
     return outage_of(*stuck, run, longer.duration);
   return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run, std::uint64_t events_max) {
+  if (std::optional<FinalOutage> outage = blocked_lock(scenario, run, events_max)) return outage;
+  return has_endless_work(scenario) ? excluded_clients(scenario, run) : std::nullopt;
 }
 
 }  // namespace lockstep::analysis
