@@ -20,7 +20,7 @@ struct Failure {
   CheckSet checks;            ///< `check` and its consequences
   std::size_t violation = 0;  ///< index into Run::violations of the first violation of `check`
   std::string cause;          ///< one sentence without a final full stop; never empty
-  std::string brief_cause{};  ///< the same with rounded times; only with_tested_cause() words it
+  std::string brief_cause{};  ///< as a reason and steps, with rounded times; only with_tested_cause() words it
 };
 
 /// Each (check, mechanism) once, worst first: data corruption, then other safety violations, then liveness.

@@ -26,8 +26,8 @@ std::vector<std::size_t> interrupted_holders(const Scenario& scenario, const Run
   const std::span<const Acquisition> all = ended.history.acquisitions();
   const TrueTime end = ended.trace.end();
   for (std::size_t i = 0; i < all.size(); ++i)
-    if (is_inside_at_end(all[i]) &&
-        (all[i].valid_to < end || all[i].granted.at.ns() < end.ns() / 2 || has_met_single_fault(all[i], scenario, ended) || !has_endless_work(scenario)))
+    if (is_inside_at_end(all[i]) && (all[i].valid_to < end || all[i].granted.at.ns() < end.ns() / 2 ||
+                                     has_met_single_fault(all[i], scenario, ended) || !has_endless_work(scenario)))
       holders.push_back(i);
   return holders;
 }

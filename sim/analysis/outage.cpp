@@ -115,7 +115,8 @@ std::optional<FinalOutage> excluded_clients(const Scenario& scenario, const Run&
       outage.text = fmt::format("{} could not acquire {} in the last {} of the run", run.trace.name_of(key.second),
                                 quoted(run.trace, key.first), words_of(end - span->begin));
   }
-  if (outage.clients.size() > 1) outage.text += fmt::format(", and {} more for over half of it", outage.clients.size() - 1);
+  if (outage.clients.size() > 1)
+    outage.text += fmt::format(", and {} more for over half of it", outage.clients.size() - 1);
   return outage.clients.empty() ? std::nullopt : std::optional(outage);
 }
 

@@ -49,6 +49,15 @@ struct Headline {
   std::string term, detail;
 };
 
+/// And has not tried to acquire a lock since.
+bool has_crashed(const Trace& trace, ProcessId client, std::size_t before) {
+  for (std::size_t i = std::min(before, trace.facts().size()); i-- > 0;)
+    if (const Fact& fact = trace.facts()[i];
+        fact.process == client && (fact.kind == FactKind::crashed || fact.kind == FactKind::acquire_started))
+      return fact.kind == FactKind::crashed;
+  return false;
+}
+
 std::string detail_of(const Trace& trace, const Violation& violation, bool has_permits) {
   if (violation.clients.empty()) return "";
   const std::string_view first = trace.name_of(violation.clients.front()), last = trace.name_of(violation.clients.back());
@@ -68,6 +77,9 @@ std::string detail_of(const Trace& trace, const Violation& violation, bool has_p
     case Check::starvation:
       return fmt::format("{} waited {} for {}", first, words_of(violation.lasted), quoted(trace, violation.resource));
     case Check::foreign_release:
+      if (has_crashed(trace, violation.clients.back(), violation.fact))
+        return fmt::format("{} {} the key that {} left when it crashed, which cost no holder its lock", first,
+                           trace.facts()[violation.fact].kind == FactKind::key_deleted ? "deleted" : "renewed", last);
       return fmt::format("{} released or renewed {}'s lock", first, last);
     case Check::token_order:
       return fmt::format("{}'s fencing token was not larger than an earlier one", first);

@@ -73,9 +73,23 @@ class StaleWrites {
     return last != nullptr && (*last)->release_started.fact < index ? *last : nullptr;
   }
 
+  /// It has the higher token, and the store has rejected all writes of the other. Then the data has had one writer.
+  bool has_fenced_out(const Acquisition& own, const Acquisition& other) const {
+    if (!(other.fencing < own.fencing)) return false;
+    bool is_rejected = false;
+    for (const std::size_t index : history_.store_facts()) {
+      const Fact& fact = trace_.facts()[index];
+      if (fact.acquisition != other.id) continue;
+      if (fact.kind == FactKind::store_written && fact.operation != store::op::raise_fence) return false;
+      is_rejected |= fact.kind == FactKind::store_rejected;
+    }
+    return is_rejected;
+  }
+
   void judge(const Fact& write, std::size_t index, const Acquisition& own, bool is_released) {
     const Acquisition* newer = grants_[own.resource.value].by_other_than(own.client);
     if (newer == nullptr || newer->counts_from <= own.counts_from || may_share(own, *newer)) return;
+    if (has_fenced_out(own, *newer)) return;
     const std::string_view name = trace_.name_of(own.client);
     violations_.push_back(
         {.check = Check::stale_write,

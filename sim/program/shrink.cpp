@@ -24,7 +24,7 @@ std::string shrunk_page(const Console& console, const Shrunk& shrunk, const Fail
                              listed(check_names(failure.checks))));
   page.heading(failure.mechanism == Mechanism::unknown ? "Cause"
                                                        : fmt::format("Cause ({})", name_of(failure.mechanism)));
-  page.paragraph(failure.cause + '.');
+  page.paragraph(page.wording(failure.cause, failure.brief_cause) + '.');
   page.heading("Scenario");
   std::vector<std::string> nodes;
   for (const NodeSpec& node : shrunk.scenario.nodes) nodes.push_back(node.name);

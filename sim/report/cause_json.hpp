@@ -1,14 +1,16 @@
-// The field `cause` of `run --json`.
+// The cause in the report of `run`: its steps, and the field `cause` of --json.
 #pragma once
 
-#include "sim/analysis/cause/cause.hpp"
+#include "sim/analysis/cause/steps.hpp"
 #include "sim/input/json_text.hpp"
 
 namespace lockstep {
 
 struct CauseJson {
-  CauseJson(const Trace& trace, const Violation& violation, const Cause& cause);
+  CauseJson(const Trace& trace, const Violation& violation, const Cause& cause, CauseSteps numbered);
 
+  CauseSteps steps;
+  bool is_one_sentence;  ///< in a brief report
   Json value;
 };
 

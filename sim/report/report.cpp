@@ -17,6 +17,13 @@
 namespace lockstep {
 namespace {
 
+void write_steps(TextPage& page, const CauseSteps& cause) {
+  if (!cause.reason.empty()) page.paragraph(cause.reason);
+  for (std::size_t i = 0; i < cause.steps.size(); ++i)
+    page.hanging(fmt::format("{}. ", i + 1), page.wording(cause.steps[i].text, cause.steps[i].brief) + '.');
+  if (!cause.remark.empty()) page.paragraph(cause.remark);
+}
+
 constexpr std::size_t title_width_min = 20;
 
 // Whole milliseconds are enough in a table; the page about one run has the sentence with the exact times.
@@ -198,7 +205,10 @@ void write_brief(TextPage& page, const Summary& summary, bool is_changed) {
     });
     if (has_several) page.hanging("All violations: ", fmt::format("{}.", fmt::join(counts, ", ")));
     page.heading(has_several ? "Cause of the worst" : "Cause");
-    page.paragraph(summary.cause.empty() ? summary.violations.front().text : page.wording(summary.cause, summary.brief_cause) + ".");
+    if (summary.cause_json && !summary.cause_json->is_one_sentence)
+      write_steps(page, summary.cause_json->steps);
+    else
+      page.paragraph(summary.cause.empty() ? summary.violations.front().text : page.wording(summary.cause, summary.brief_cause) + ".");
   }
   page.part(Shown::if_room);
   if (!summary.timeline.empty()) page.raw("");
@@ -241,7 +251,10 @@ void write_cause(TextPage& page, const Summary& summary) {
   if (summary.violations.empty()) return;
   page.heading(summary.cause.empty() ? "Violations" : "Cause");
   if (!summary.cause.empty()) {
-    page.paragraph(summary.cause + ".");
+    if (summary.cause_json && !summary.cause_json->is_one_sentence)
+      write_steps(page, summary.cause_json->steps);
+    else
+      page.paragraph(summary.cause + ".");
     page.raw("");
   }
   for (const ReportedViolation& violation : summary.violations)

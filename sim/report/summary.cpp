@@ -56,18 +56,22 @@ void warn_of(const analysis::Caveat& caveat, Summary& summary) {
     summary.warnings.push_back(caveat.text + '.');
 }
 
-void state_cause(Summary& summary, const Cause& cause, const Run& run) {
+void state_cause(Summary& summary, const Cause& cause, const Run& run, const std::string& places = "") {
   summary.cause = describe(run.trace, cause);
   summary.brief_cause = describe_briefly(run.trace, cause);
-  summary.cause_json = std::make_shared<CauseJson>(run.trace, run.violations[*headline_violation(run.violations)], cause);
+  const Violation& worst = run.violations[*headline_violation(run.violations)];
+  CauseSteps steps = steps_of(run.trace, exports::Story(run.trace, run.history), run.violations, worst, cause);
+  if (!places.empty()) steps.remark += (steps.remark.empty() ? "" : " ") + places + '.';
+  summary.cause_json = std::make_shared<CauseJson>(run.trace, worst, cause, std::move(steps));
 }
 
 void blame_breach(Summary& summary, const analysis::Breach& breach, Cause cause, const Scenario& scenario, const Run& run) {
-  state_cause(summary, cause, run);
-  cause.evidence.back().detail = fmt::format("the lock broke the obligation {}", name_of(breach.obligation));
-  summary.brief_cause = describe_briefly(run.trace, cause);
+  std::string places;
   for (std::size_t i = 1; i < breach.places.size(); ++i)
-    summary.brief_cause += (i == 1 ? ". Also involved: " : "; ") + place_text(breach.places[i], scenario);
+    places += (i == 1 ? "Also involved: " : "; ") + place_text(breach.places[i], scenario);
+  state_cause(summary, cause, run, places);
+  cause.evidence.back().detail = fmt::format("the lock broke the obligation {}", name_of(breach.obligation));
+  summary.brief_cause = describe_briefly(run.trace, cause) + (places.empty() ? "" : ". " + places);
   summary.is_caused_by_breach = true;
 }
 

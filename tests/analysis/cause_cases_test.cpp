@@ -1,6 +1,7 @@
 // Small failures, each with the mechanism and the words that its trace supports.
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include "sim/analysis/tested_cause/sufficient_faults.hpp"
 #include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/report/summary.hpp"
 #include "tests/analysis/cause_oracle.hpp"
@@ -10,6 +11,20 @@ namespace lockstep::testing {
 namespace {
 
 using Catch::Matchers::ContainsSubstring;
+
+/// The scenario's faults that the cause names before any has been tested.
+std::set<std::size_t> traced_faults(const Scenario& scenario, const Run& done, const Violation& violation) {
+  const exports::Story story(done.trace, done.history);
+  const exports::CauseIndex index(done.trace, story);
+  const Cause cause = cause_of(done.trace, story, violation);
+  std::set<std::size_t> named;
+  run(scenario, {.fault_filter = [&](const FaultOccurrence& fault) {
+        for (const Evidence& one : cause.evidence)
+          if (refers_to(index, one, fault, scenario.faults[fault.fault].kind)) named.insert(fault.fault);
+        return true;
+      }});
+  return named;
+}
 
 /// Checks the failure of this mechanism, also against the oracle, and returns it.
 Failure check_cause(const Scenario& scenario, std::string_view mechanism,
@@ -28,8 +43,9 @@ Failure check_cause(const Scenario& scenario, std::string_view mechanism,
     const CauseOracle::Objections objections = oracle.check_evidence(mechanism, failure.cause);
     CAPTURE(objections);
     CHECK(objections.empty());
-    CHECK(oracle.missing_faults(failure.cause).empty());
-    CHECK(oracle.needless_faults(failure.cause).empty());
+    const std::set<std::size_t> named = traced_faults(scenario, done, done.violations[failure.violation]);
+    CHECK(oracle.missing_faults(named).empty());
+    CHECK(oracle.needless_faults(named).empty());
     return failure;
   }
   FAIL("no " << mechanism << " among:\n" << all);

@@ -1,5 +1,5 @@
-// Judges a cause, given as a mechanism's name and a sentence. It uses nothing of sim/analysis: it reads the trace's
-// events and the scenario's faults, and runs the scenario again without each fault.
+// Judges a cause, given as its JSON or as a mechanism's name and a sentence. It uses nothing of sim/analysis: it reads
+// the trace's events and the scenario's faults, and runs the scenario again without each fault.
 #pragma once
 
 #include <algorithm>
@@ -10,7 +10,9 @@
 #include <sstream>
 
 #include "sim/analysis/index/wording.hpp"
+#include "sim/input/json_text.hpp"
 #include "sim/scenario/run.hpp"
+#include "sim/services/list/words.hpp"
 
 namespace lockstep::testing {
 
@@ -41,18 +43,44 @@ class CauseOracle {
     return objections;
   }
 
-  /// Those without which the check holds, and which the sentence does not name.
-  std::vector<std::size_t> missing_faults(const std::string& sentence) const {
+  /// The steps are numbered in order of time, and each event is one of the trace or the end of its client's own lease.
+  /// This reads no text.
+  Objections check_steps(const Json& cause) const {
+    Objections objections;
+    std::map<std::size_t, std::int64_t> times;
+    for (const char* part : {"events", "faults"})
+      for (const Json& one : cause.at(part))
+        if (!one.at("step").is_null() && !times.emplace(one["step"], one.at("at_ns")).second)
+          objections.emplace_back("two steps have one number");
+    if (cause["events"].empty() || times.rbegin()->first != times.size() ||
+        !std::is_sorted(times.begin(), times.end(), [](auto& a, auto& b) { return a.second < b.second; }))
+      objections.emplace_back("the steps are not numbered in order of time");
+    for (const Json& event : cause["events"]) {
+      const TrueTime at(Duration(event["at_ns"].get<std::int64_t>()));
+      const std::string kind = event["kind"], process = event["process"].is_null() ? "" : event["process"];
+      const auto is_it = [&](const Fact& fact) {
+        if ((fact.process ? trace_.name_of(fact.process) : "") != process) return false;
+        if (kind != "deadline") return fact.at == at && name_of(fact.kind) == kind;
+        return (fact.kind == K::granted || fact.kind == K::extended) && fact.value != never_ends &&
+               std::abs(time_of(fact, fact.clock, fact.value) - seconds(at)) < 1e-6;
+      };
+      if (std::none_of(trace_.facts().begin(), trace_.facts().end(), is_it))
+        objections.push_back("no such event: " + event.dump());
+    }
+    return objections;
+  }
+
+  /// Those without which the check holds, and which are not `named`.
+  std::vector<std::size_t> missing_faults(const std::set<std::size_t>& named) const {
     std::vector<std::size_t> missing;
     for (std::size_t i = 0; i < scenario_.faults.size(); ++i)
-      if (!names(sentence, scenario_.faults[i]) && violations_without({i}).empty() && !moves_others(i))
-        missing.push_back(i);
+      if (!named.contains(i) && violations_without({i}).empty() && !moves_others(i)) missing.push_back(i);
     return missing;
   }
 
-  /// Those that the sentence names although the same violation occurs without them. Of two faults that would each
-  /// suffice, it may name either, and it names a server's fault that ended the key.
-  std::vector<std::size_t> needless_faults(const std::string& sentence) const {
+  /// Those that are `named` although the same violation occurs without them. Of two faults that would each suffice, a
+  /// cause may name either, and it names a server's fault that decided how a key ended.
+  std::vector<std::size_t> needless_faults(const std::set<std::size_t>& named) const {
     const auto recurs = [this](const std::vector<std::size_t>& dropped) {
       const std::vector<Violation> again = violations_without(dropped);
       return std::any_of(again.begin(), again.end(), [this](const Violation& one) {
@@ -60,26 +88,12 @@ class CauseOracle {
                std::chrono::abs(one.lasted - violation_.lasted) < 100ms;
       });
     };
-    std::vector<std::size_t> spare, named;
+    std::vector<std::size_t> spare;
     for (std::size_t i = 0; i < scenario_.faults.size(); ++i)
       if (recurs({i})) spare.push_back(i);
     if (spare.size() > 1 && !recurs(spare)) return {};
-    for (const std::size_t i : spare) {
-      const auto is_alike = [&](const FaultSpec& other) {  // the sentence may mean that one
-        return &other != &scenario_.faults[i] && words_for(other) == words_for(scenario_.faults[i]) &&
-               names(sentence, other);
-      };
-      const auto has_ended_key = [&sentence](const std::string& node) {
-        return sentence.find("key was gone from " + node) != std::string::npos ||
-               sentence.find("key expired on " + node) != std::string::npos;
-      };
-      const FaultSpec& fault = scenario_.faults[i];
-      if (names(sentence, fault) && !moves_others(i) &&
-          std::none_of(fault.processes.begin(), fault.processes.end(), has_ended_key) &&
-          std::none_of(scenario_.faults.begin(), scenario_.faults.end(), is_alike))
-        named.push_back(i);
-    }
-    return named;
+    std::erase_if(spare, [&](std::size_t i) { return !named.contains(i) || moves_others(i) || has_ended_key(i); });
+    return spare;
   }
 
  private:
@@ -128,40 +142,19 @@ class CauseOracle {
     return found;
   }
 
-  static std::vector<std::string_view> words_for(const FaultSpec& fault) {
-    switch (fault.kind) {
-      case FaultKind::stop:
-        return {" paused "};
-      case FaultKind::suspend:
-        return {" suspended "};
-      case FaultKind::slow:
-      case FaultKind::slow_server:
-        return {" slowed "};
-      case FaultKind::slow_command:
-        return {" slow command "};
-      case FaultKind::partition:
-        return {" partitioned "};
-      case FaultKind::stall:
-        return {" stalled "};
-      case FaultKind::slow_link:
-      case FaultKind::loss:
-        return {"the network had "};
-      case FaultKind::step_clock:
-      case FaultKind::drift:
-        return {"'s clock ", "whose clock ", "its clock "};
-      default:
-        return {" crashed ", " shut down ", " restarted ", "was down ", "were down "};
-    }
-  }
-
-  bool names(const std::string& sentence, const FaultSpec& fault) const {
-    std::vector<std::string> victims = fault.processes;
-    for (const auto& group : fault.groups) victims.insert(victims.end(), group.begin(), group.end());
-    for (const std::string_view words : words_for(fault))
-      for (std::size_t at = sentence.find(words); at != std::string::npos; at = sentence.find(words, at + 1))
-        for (const ProcessId process : named_in(clause_at(sentence, at)))
-          if (std::count(victims.begin(), victims.end(), trace_.name_of(process)) > 0) return true;
-    return false;
+  /// Before the violation, a server of this fault lost its data, or its clock took a key's deadline forward.
+  bool has_ended_key(std::size_t index) const {
+    const FaultSpec& fault = scenario_.faults[index];
+    const bool is_clock = fault.by > 0s || fault.ppm > 0;
+    const auto ends_key = [&](const Fact& fact) {
+      return (fact.kind == K::memory_lost || fact.kind == K::key_lost || (fact.kind == K::key_deleted && !fact.peer) ||
+              (is_clock && fact.kind == K::key_expired)) &&
+             fault_begins_[index] <= fact.at && fact.at <= end_ &&
+             std::count(fault.processes.begin(), fault.processes.end(), trace_.name_of(fact.process)) > 0;
+    };
+    const Run without = run_without({index});
+    return std::ranges::count_if(trace_.facts(), ends_key) >
+           (is_clock ? 0 : std::ranges::count_if(without.trace.facts(), ends_key));
   }
 
   // -- numbers --

@@ -13,9 +13,12 @@ void check_evidence(const CauseOracle& oracle, std::string_view mechanism, const
   CHECK(objections.empty());
 }
 
-void check_faults(const CauseOracle& oracle, const std::string& sentence) {
-  CHECK(oracle.missing_faults(sentence).empty());
-  CHECK(oracle.needless_faults(sentence).empty());
+void check_faults(const CauseOracle& oracle, const Cause& cause) {
+  std::set<std::size_t> named;
+  for (const Evidence& one : cause.evidence)
+    if (one.occurrence) named.insert(one.occurrence->fault);
+  CHECK(oracle.missing_faults(named).empty());
+  CHECK(oracle.needless_faults(named).empty());
 }
 
 void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t mechanisms_min) {
@@ -25,11 +28,12 @@ void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t
     const Run done = run(scenario);
     for (const Failure& traced : failures_in(done)) {
       const CauseOracle oracle(scenario, done, done.violations[traced.violation]);
-      const Failure tested = with_tested_cause(scenario, done, traced);
-      CAPTURE(lock, traced.cause, tested.cause, to_json(scenario).dump());
+      const Cause tested = tested_cause_of(scenario, done, done.violations[traced.violation]);
+      const std::string sentence = describe(done.trace, tested);
+      CAPTURE(lock, traced.cause, sentence, to_json(scenario).dump());
       check_evidence(oracle, name_of(traced.mechanism), traced.cause);
-      if (tested.cause != traced.cause) check_evidence(oracle, name_of(tested.mechanism), tested.cause);
-      check_faults(oracle, tested.cause);
+      if (sentence != traced.cause) check_evidence(oracle, name_of(tested.mechanism), sentence);
+      check_faults(oracle, tested);
       locks.insert(lock);
       mechanisms.insert(tested.mechanism);
     }
@@ -55,8 +59,8 @@ TEST_CASE("the oracle rejects false causes") {
   const CauseOracle oracle(scenario, done, done.violations[failure.violation]);
   const std::string truth = "a was paused from 2.000 s to 22.000 s; its lease expired at 11.000 s";
   CHECK(oracle.check_evidence("paused_past_expiry", truth).empty());
-  CHECK(oracle.missing_faults(truth).empty());
-  CHECK(oracle.needless_faults(truth).empty());
+  CHECK(oracle.missing_faults({0}).empty());
+  CHECK(oracle.needless_faults({0}).empty());
 
   for (const char* mechanism : {"lost_in_restart", "failover", "client_clock", "work_outlasted_lease", "foreign_delete",
                                 "livelock", "crashed_holder", "servers_unavailable"}) {
@@ -69,8 +73,8 @@ TEST_CASE("the oracle rejects false causes") {
     CAPTURE(sentence);
     CHECK_FALSE(oracle.check_evidence("paused_past_expiry", sentence).empty());
   }
-  CHECK(oracle.missing_faults("a did not renew in time") == std::vector<std::size_t>{0});
-  CHECK(oracle.needless_faults(truth + "; b was partitioned from 4.000 s to 5.000 s") == std::vector<std::size_t>{1});
+  CHECK(oracle.missing_faults({}) == std::vector<std::size_t>{0});
+  CHECK(oracle.needless_faults({0, 1}) == std::vector<std::size_t>{1});
 }
 
 }  // namespace

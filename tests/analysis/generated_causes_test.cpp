@@ -3,77 +3,13 @@
 
 #include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/check/words.hpp"
+#include "sim/report/cause_json.hpp"
 #include "tests/analysis/cause_oracle.hpp"
-#include "tests/analysis/counterexamples.hpp"
+#include "tests/analysis/faulty_scenarios.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::testing {
 namespace {
-
-class FaultyScenarios {
- public:
-  /// Nothing: this lock cannot be used in the way that was drawn.
-  std::optional<Scenario> next() {
-    const LockUnderTest& lock = locks_[below(locks_.size())];
-    const Scenario base = scenario_for(lock, below(10'000));
-    Json json = to_json(base);
-    json["duration"] = "70s";
-    json["bounds"] = {{"stuck_lock", "25s"}, {"starvation", "50s"}};
-    std::vector<std::string> clients = {"alice", "bob", "carol"}, servers;
-    servers.reserve(base.nodes.size());
-    for (const NodeSpec& node : base.nodes) servers.push_back(node.name);
-    json.erase("clients");
-    if (below(5) == 0) {
-      clients = {"worker-1", "worker-2"};
-      json["jobs"] = {{"every", "12s"}, {"takes", ms(3000, 8000)}, {"workers", 2}, {"lock", "all"}};
-      json["algorithm"]["retry_count"] = 0;
-    } else {
-      const std::size_t rounds = 1 + below(4) / 3;
-      for (const std::string& name : clients) {
-        Json& client = json["clients"][name] = {{"starts", ms(2000, 5000)}};
-        for (std::size_t round = 0; round < rounds; ++round)
-          for (const Json& step : Json::array({{{"acquire", "job"}},
-                                               {{"read", "data"}},
-                                               {{"work", ms(4000, 8000)}},
-                                               {{"write", "data"}},
-                                               {{"release", "job"}}}))
-            client["does"].push_back(step);
-      }
-    }
-    json["faults"] = Json::array();
-    for (std::size_t count = 2 + below(3); count > 0; --count) json["faults"].push_back(fault(clients, servers));
-    return read_scenario_json(json, "generated.json", "").scenario;
-  }
-
- private:
-  std::size_t below(std::size_t end) { return random::mix(++draws_) % end; }
-  std::string ms(std::size_t low, std::size_t high) { return fmt::format("{}ms", low + below(high - low)); }
-
-  Json fault(const std::vector<std::string>& clients, const std::vector<std::string>& servers) {
-    const std::string &client = clients[below(clients.size())], &server = servers[below(servers.size())];
-    const std::string& anyone = below(2) == 0 ? client : server;
-    const Json random_length = {{"exponential", "4s"}};
-    const std::vector<Json> kinds = {{{"pause", client}},
-                                     {{"pause", anyone}},
-                                     {{"suspend", client}},
-                                     {{"slow", client}, {"times", 2 + below(3)}},
-                                     {{"crash", anyone}},
-                                     {{"crash", server}, {"for", ms(100, 2000)}},
-                                     {{"partition", Json::array({Json::array({client}), servers})}},
-                                     {{"partition", Json::array({Json::array({server})})}},
-                                     {{"stall", Json::array({Json::array({client}), Json::array({"data"})})}},
-                                     {{"step_clock", anyone}, {"by", (below(2) == 0 ? "-" : "") + ms(1, 20'000)}},
-                                     {{"pause", clients}, {"rate", "4/min"}, {"for", random_length}},
-                                     {{"crash", servers}, {"every", {{"exponential", "20s"}}}, {"for", random_length}}};
-    Json one = kinds[below(kinds.size())];
-    if (!one.contains("rate") && !one.contains("every")) one["at"] = ms(1500, 20'000);
-    if (!one.contains("for") && !one.contains("by")) one["for"] = ms(1000, 28'000);
-    return one;
-  }
-
-  std::vector<LockUnderTest> locks_ = all_locks();
-  std::uint64_t draws_ = 77;
-};
 
 /// A run that has only the faults of `evidence`, and its violations of this check and these clients.
 Run run_with(Scenario scenario, const Run& done, const Violation& violation, const std::vector<Evidence>& evidence) {
@@ -173,6 +109,11 @@ CauseOracle::Objections objections_to(const Cause& cause, const Scenario& scenar
   return objections;
 }
 
+Json reported_cause(const Run& done, const Violation& violation, const Cause& cause) {
+  const exports::Story story(done.trace, done.history);
+  return CauseJson(done.trace, violation, cause, steps_of(done.trace, story, done.violations, violation, cause)).value;
+}
+
 void check_generated_causes(int runs, std::size_t mechanisms_min) {
   FaultyScenarios scenarios;
   std::set<std::string> services;
@@ -190,6 +131,9 @@ void check_generated_causes(int runs, std::size_t mechanisms_min) {
     CAPTURE(objections, describe(done.trace, cause), to_json(*scenario).dump());
     CHECK(objections.empty());
     CHECK(cause.fault_test == FaultTest::minimal);
+    const Json reported = reported_cause(done, violation, cause);
+    CAPTURE(reported.dump(1));
+    CHECK(CauseOracle(*scenario, done, violation).check_steps(reported) == CauseOracle::Objections());
     services.emplace(service_of(*scenario).name);
     mechanisms.insert(cause.mechanism);
     const auto count = [&](auto matches) {
@@ -220,6 +164,14 @@ TEST_CASE("the oracle notices that both of two interchangeable faults are droppe
   const Violation& violation = done.violations[headline_violation(done.violations).value()];
   const Cause cause = tested_cause_of(scenario, done, violation);
   CHECK(objections_to(cause, scenario, done, violation).empty());
+  const Json reported = reported_cause(done, violation, cause);
+  REQUIRE(reported["events"][1]["kind"] == "key_expired");  // its own clock stood still
+  for (const Json& change :
+       {Json{{"at_ns", 11'500'000'000}}, Json{{"process", "b"}}, Json{{"kind", "deadline"}}, Json{{"step", 9}}}) {
+    Json changed = reported;
+    changed["events"][1].update(change);
+    CHECK_FALSE(CauseOracle(scenario, done, violation).check_steps(changed).empty());
+  }
   Cause wrong = cause;
   REQUIRE(wrong.evidence.front().until == TrueTime(14s));
   wrong.evidence.front().until = TrueTime(23s);  // when the trace shows that it resumed

@@ -41,11 +41,11 @@ has_caveat outage '[1-9] of the first 30 runs' --runs 40 --with "$outage;/faults
 status 1 "$lockstep" sweep busy.json --strict --with "$outage" --with '/expect/caveats=["still_waiting"]'
 
 # Within the bounds, but for most of the run: all clients, or one in some runs.
-has_caveat outage 'and [0-9]* more for over half' --with "$outage;/faults/0/for=45s;/algorithm/retry_count=1"
+has_caveat outage 'and [0-9]* more for over half' --with "$outage;/faults/0/at=9s;/faults/0/for=45s;/algorithm/retry_count=1"
 has_caveat outage 'w-1 could not acquire' --runs 30 --with '/faults=[{"at": "9s", "partition": [["w-1"]], "probability": 0.3}]'
 # The run ends before the paused holder's lease does.
 has_caveat ends_too_soon 'miss violations' \
-  --with '/algorithm/ttl=90s;/duration=20s;/faults=[{"when": {"client": "w-1", "acquired": "L", "nth": 12}, "pause": "w-1", "for": "100s"}];/bounds/stuck_lock=10min'
+  --with '/algorithm/ttl=90s;/faults=[{"when": {"client": "w-1", "acquired": "L", "nth": 14}, "pause": "w-1", "for": "100s"}];/bounds/stuck_lock=10min'
 
 has_caveat ineffective_setting:ttl 'in force is 4s' --with '/nodes/service=zookeeper;/algorithm/name=curator-mutex'
 has_caveat ineffective_setting:/algorithm/ttl 'exactly the same runs' --with '/populations/w/algorithm={"ttl": "60s"}' \

@@ -61,13 +61,17 @@ class ViolationCause {
 
  private:
   Evidence evidence(std::string_view pattern) const {
-    return {.pattern = pattern, .who = who_, .whom = whom_, .group = violation_.clients, .at = at_, .resource = lock_};
+    Evidence one{
+        .pattern = pattern, .who = who_, .whom = whom_, .group = violation_.clients, .at = at_, .resource = lock_};
+    if (violation_.check == Check::never_ran) one.event = FactKind::job_due;
+    return one;
   }
   Cause because(Mechanism mechanism, std::string_view pattern) const { return {mechanism, {evidence(pattern)}}; }
 
   Cause unknown() const {
     Cause cause = because(Mechanism::unknown, "{detail}");
     cause.evidence.front().detail = violation_.text.substr(0, violation_.text.find_last_not_of('.') + 1);
+    if (event_.at == at_) cause.evidence.front().event = event_.kind;
     return cause;
   }
 
@@ -82,7 +86,8 @@ class ViolationCause {
                 {{.pattern = "{who} failed to acquire {resource} at {at} and entered the critical section anyway",
                   .who = client,
                   .at = entry->at,
-                  .resource = entry->resource}}};
+                  .resource = entry->resource,
+                  .event = FactKind::entered_without_lock}}};
     if (const Hold* attempt = run_.hold(entry->acquisition))
       add_faults(cause, run_.delays_of(client, {attempt->asked, entry->at}));
     return cause;
@@ -131,7 +136,9 @@ class ViolationCause {
                   {{.pattern = "{who} sent a write at {at}, and it was in flight for {length}",
                     .who = write.peer,
                     .at = request->life.begin,
-                    .length = write.at - request->life.begin}}};
+                    .length = write.at - request->life.begin,
+                    .event = FactKind::message_sent,
+                    .label = "sends a write, in flight for {length}"}}};
       add_faults(cause, run_.delays_of(*request));
       add_events_of_holders(run_, *hold, *holders.back(), cause);
       add_unfenced_read(run_, *hold, *holders.back(), cause);
@@ -260,7 +267,8 @@ class ViolationCause {
                            : "{who} acquired the lock at {at} and kept it until its key was gone at {until}",
             .who = hold.client,
             .at = span.begin,
-            .until = span.end};
+            .until = span.end,
+            .event = FactKind::granted};
   }
   Duration within(TimeSpan part) const { return std::min(part.end, span_.end) - std::max(part.begin, at_); }
 
@@ -280,6 +288,7 @@ class ViolationCause {
         because(Mechanism::rerun_after_release, "{who} had finished the job, and the lock was free again when {whom}");
     run_.add_clock_offset(whom_, at_, cause);
     cause.evidence.push_back(evidence(" acquired it for the same job at {at}"));
+    cause.evidence.back().label = "acquires, and runs the same job again";
     if (const Hold* again = run_.last_grant(whom_, lock_, at_))
       add_faults(cause, run_.delays_of(whom_, {again->asked - 1ns, *again->granted}));
     return cause;
@@ -294,7 +303,8 @@ class ViolationCause {
         cause.evidence.push_back({.pattern = "{who} held the lock from {at} to {until}",
                                   .who = holders.back()->client,
                                   .at = *holders.back()->granted,
-                                  .until = holders.back()->believed_until});
+                                  .until = holders.back()->believed_until,
+                                  .event = FactKind::granted});
       for (const Hold* hold : holders) add_faults_of_holder(run_, *hold, at_, cause);
       return cause;
     }
@@ -367,7 +377,8 @@ class ViolationCause {
                  .who = fact.process,
                  .at = fact.at,
                  .count = count,
-                 .total = nodes};
+                 .total = nodes,
+                 .event = raft::fact::entries_committed};
     }
     return found;
   }
@@ -393,7 +404,8 @@ class ViolationCause {
                   .who = vote->process,
                   .group = {first, vote->peer},
                   .at = vote->at,
-                  .count = vote->value},
+                  .count = vote->value,
+                  .event = FactKind::vote_granted},
                  breach}};
     const std::int64_t nodes = run_.node_count();
     if (const Fact* election = run_.last(FactKind::elected, at_, [nodes](const Fact& fact) {

@@ -101,6 +101,8 @@ struct Evidence {
     clock,          ///< the error of a clock without a fault
     unfenced_read,  ///< at the store in `group`
     breach,         ///< a broken obligation, which a sentence tells instead of the events
+    wait,           ///< of `who` or `group`, from `at` to `until`
+    remark,         ///< on the test of the faults
   };
 
   /// A literal with gaps named after the members below. One that begins with a comma or a space continues the previous.
@@ -116,6 +118,8 @@ struct Evidence {
   std::size_t fault = 0;       ///< if it names a fault of the run, a number that only this fault has
   Kind kind = Kind::event;
   std::optional<FaultOccurrence> occurrence{};  ///< of a tested fault
+  std::optional<FactKind> event{};  ///< the one at `at` that it tells of, where that instant may have several
+  std::string_view label{};         ///< a pattern for a timeline, where that event alone says too little
 };
 
 /// What is known about the faults that a cause names.

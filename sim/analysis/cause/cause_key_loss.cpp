@@ -141,7 +141,8 @@ class KeyLoss {
            .who = first_.client,
            .whom = key.node,
            .at = release->at,
-           .until = key.life.end}};
+           .until = key.life.end,
+           .event = FactKind::release_started}};
     for (const Fact* done : run_.events(FactKind::command_executed, {key.life.begin, key.life.end})) {
       if (done->peer != first_.client || !run_.has_role(done->process, Role::node)) continue;
       const auto& all = run_.story.exchanges;  // in order of their messages
@@ -152,7 +153,8 @@ class KeyLoss {
           request->life.begin < key.life.begin)
         cause.evidence.push_back({.pattern = "it was {who}'s request at {at}, from before that key was written",
                                   .who = first_.client,
-                                  .at = request->life.begin});
+                                  .at = request->life.begin,
+                                  .event = FactKind::message_sent});
       add_faults(cause, run_.delays_of(*request));
     }
     if (!names_fault(cause) && release != nullptr)
@@ -216,7 +218,9 @@ class KeyLoss {
               .who = successor->node,
               .whom = second_.client,
               .group = {rival->process},
-              .at = rival->at}}};
+              .at = rival->at,
+              .event = FactKind::role_changed,
+              .label = "becomes master, unknown to {who}"}}};
       if (promotion != nullptr && (copy == nullptr || copy->life.end <= promotion->at))
         return promoted_without_key(*promotion);
     }
@@ -231,13 +235,17 @@ class KeyLoss {
     for (const KeyLease* copy : keys_) {
       const Fact* promotion = promotion_of(copy->node, at_);
       if (promotion == nullptr || copy->life.end > at_ || copy->retimed.size() >= original.retimed.size()) continue;
+      Evidence expiry = end_of(*copy, "{whom}'s key expired on {group} at {at}");
+      expiry.event = FactKind::key_expired;
       return Cause{Mechanism::failover,
                    {{.pattern = "{who} became master at {at} and missed {whom}'s renewals on {group}",
                      .who = copy->node,
                      .whom = first_.client,
                      .group = {original.node},
-                     .at = promotion->at},
-                    end_of(*copy, "{whom}'s key expired on {group} at {at}")}};
+                     .at = promotion->at,
+                     .event = FactKind::role_changed,
+                     .label = "becomes master without {whom}'s renewals"},
+                    expiry}};
     }
     return std::nullopt;
   }
@@ -258,11 +266,15 @@ class KeyLoss {
                  {.pattern = "{who}, master since {at}, missed the migration",
                   .who = promotion.process,
                   .at = promotion.at}}};
-    Cause cause{Mechanism::failover,
-                {{.pattern = "{who} became master at {at} without {whom}'s key",
-                  .who = promotion.process,
-                  .whom = first_.client,
-                  .at = promotion.at}}};
+    const bool is_key_older = keys_.front()->life.begin <= promotion.at;
+    Cause cause{
+        Mechanism::failover,
+        {{.pattern = is_key_older ? "{who} became master at {at} without {whom}'s key" : "{who} became master at {at}",
+          .who = promotion.process,
+          .whom = first_.client,
+          .at = promotion.at,
+          .event = FactKind::role_changed,
+          .label = is_key_older ? "becomes master without {whom}'s key" : "becomes master too"}}};
     if (const KeyLease& old = *keys_.front(); old.node != promotion.process) {
       const bool is_serving =
           !run_.is_down(old.node, at_) && !run_.pause_of(old.node, {at_ - 1ns, at_}) && !refuses_requests(old.node);
@@ -291,6 +303,8 @@ void add_stale_check(const CauseIndex& run, const Evidence& act, TrueTime since,
     if (one->server == act.group.front() && run.trip_of(*one).resource == act.resource && one->life.begin >= since)
       check = std::exchange(last, one);
   if (check == nullptr || !check->executed || !run.is_answered(*check) || last->executed != act.at) return;
+  for (const Fact* write : run.events(FactKind::key_set, {*check->executed, *check->executed}))
+    if (write->peer == act.who) return;  // such as the INCR for a token
   bool is_stale = false;
   for (const KeyLease* key : run.keys(act.resource, {*check->executed, act.at})) {
     if (key->node != check->server) continue;
@@ -304,7 +318,9 @@ void add_stale_check(const CauseIndex& run, const Evidence& act, TrueTime since,
         {.pattern = "{who} had checked the key in a separate request at {at}, before {whom} wrote it",
          .who = act.who,
          .whom = act.whom,
-         .at = check->life.begin});
+         .at = check->life.begin,
+         .event = FactKind::message_sent,
+         .label = "checks the key in a separate request"});
 }
 
 }  // namespace

@@ -240,7 +240,11 @@ class Orphan {
     for (const Fact* renewal : run_.events(FactKind::key_retimed, {wait_.begin, std::min(wait_.end, key_.life.end)}))
       if (renewal->process == key_.node && renewal->resource == key_.resource && renewal->token == key_.token &&
           renewal->peer != owner_ && run_.has_role(renewal->peer, Role::client) && !leads_to_grant(*renewal))
-        return cause.evidence.push_back({.pattern = "attempts by {who} reset the key's TTL", .who = renewal->peer});
+        return cause.evidence.push_back({.pattern = "attempts by {who} reset the key's TTL",
+                                         .who = renewal->peer,
+                                         .at = renewal->at,
+                                         .event = FactKind::key_retimed,
+                                         .label = "attempts by {who} reset the key's TTL"});
     Evidence place{.pattern = "{detail} key, which had no TTL, remained on {group}",
                    .detail = owner_ ? std::string(run_.trace.name_of(owner_)) + "'s" : "its"};
     bool has_ttl = false;
@@ -253,11 +257,12 @@ class Orphan {
         has_ttl = true;
     }
     if (has_ttl) place.pattern = "{detail} key remained on {group}";
+    if (!has_ttl) place.label = "sets {detail} key without a TTL";
     cause.evidence.push_back(place);
     if (has_ttl && place.group.size() == 1 && run_.is_replicated() &&
         run_.clock_offset(key_.node, key_.life.begin) < 0s)
       run_.add_clock_offset(key_.node, key_.life.begin, cause);
-    Evidence since{.pattern = " from {at}", .kind = Evidence::Kind::context};
+    Evidence since{.pattern = " from {at}", .kind = Evidence::Kind::context, .event = FactKind::key_set};
     for (const KeyLease* copy : copies_)
       if (std::count(place.group.begin(), place.group.end(), copy->node) > 0)
         since.at = std::max(since.at, copy->life.begin);

@@ -118,7 +118,8 @@ std::optional<Evidence> reported_renewal(const CauseIndex& run, const Hold& hold
                                            return (key->retimed.empty() ? key->life.begin : key->retimed.back()) >
                                                   before;
                                          }),
-                  .total = run.nodes_asked(hold)};
+                  .total = run.nodes_asked(hold),
+                  .event = FactKind::extended};
 }
 
 /// A holder of a shared lock may have no key of its own in the trace. Its lease is measured on the other clocks

@@ -203,11 +203,15 @@ class StuckCause {
                     .whom = most->first.second,
                     .at = span_.begin,
                     .until = span_.end,
-                    .count = written[most->first]}}};
+                    .count = written[most->first],
+                    .kind = Evidence::Kind::wait,
+                    .label = "writes its key {count} times, but never acquires"}}};
       if (const Hold* wait = run_.last_attempt(most->first.first, lock_, span_.begin);
           wait != nullptr && wait->asked < span_.begin) {
-        cause.evidence.push_back(
-            {.pattern = "{who} had been trying since {at}", .who = wait->client, .at = wait->asked});
+        cause.evidence.push_back({.pattern = "{who} had been trying since {at}",
+                                  .who = wait->client,
+                                  .at = wait->asked,
+                                  .event = FactKind::acquire_started});
       }
       // A write may be undone because too few replicas confirm it.
       for (const Disturbance& fault : run_.server_faults(span_))
@@ -222,7 +226,9 @@ class StuckCause {
               "{group} split the nodes between them again and again from {at} to {until}, and none won a majority",
           .group = waiters_,
           .at = span_.begin,
-          .until = span_.end}}};
+          .until = span_.end,
+          .kind = Evidence::Kind::wait,
+          .label = "votes are split again and again"}}};
   }
 
   /// A script's wait for a pub/sub message names no key, but it begins when a request that does has returned.
@@ -269,7 +275,8 @@ class StuckCause {
             .who = waiter,
             .whom = last->server,
             .at = last->life.begin,
-            .until = std::min(last->life.end, span_.end)}}};
+            .until = std::min(last->life.end, span_.end),
+            .event = FactKind::message_sent}}};
       const bool is_waiting =
           last->executed && !last->reply && words_of(run_.trip_of(*last).operation).use != Use::locking;
       if (is_waiting && was_freed_during(*last) && is_for_lock(*last) &&
@@ -285,6 +292,7 @@ class StuckCause {
         cause.evidence.front().pattern =
             "{who} waited for a notification from {whom} from {at} to {until}, and got none "
             "when the lock became free";
+        cause.evidence.front().label = "waits for a notification, and gets none";
       } else if (faults.empty() || last->end != Exchange::End::cut_short) {
         continue;
       }
@@ -329,7 +337,9 @@ class StuckCause {
     Evidence silence{.pattern = "{group} sent no request for the lock from {at} to {until}",
                      .group = waiters_,
                      .at = idle.begin,
-                     .until = idle.end};
+                     .until = idle.end,
+                     .kind = Evidence::Kind::wait,
+                     .label = "does not retry"};
     Cause cause{Mechanism::no_retry, {silence}};
     for (const Exchange* request : requests_) {
       if (request->life.begin > idle.begin) break;

@@ -47,7 +47,8 @@ std::optional<Cause> counter_loss(const CauseIndex& run, const Fact* draw, TimeS
       Cause cause{Mechanism::failover,
                   {{.pattern = "{who} became master at {at} without the latest token counter",
                     .who = promotion->process,
-                    .at = promotion->at}}};
+                    .at = promotion->at,
+                    .label = "becomes master without the latest token"}}};
       add_faults(cause, run.server_faults({window.begin, promotion->at}));
       return cause;
     }
@@ -158,7 +159,9 @@ void add_unfenced_read(const CauseIndex& run, const Hold& stale, const Hold& nex
            .group = {read->process},
            .at = read->at,
            .until = accepted->at,
-           .kind = Evidence::Kind::unfenced_read});
+           .kind = Evidence::Kind::unfenced_read,
+           .event = FactKind::store_read,
+           .label = "{who} reads without raising the fence"});
       return;
     }
   }

@@ -3,7 +3,7 @@
 
 #include <iterator>
 
-#include "sim/analysis/cause/cause_index.hpp"
+#include "sim/analysis/cause/step_parts.hpp"
 #include "sim/analysis/index/narrator.hpp"
 #include "sim/analysis/index/short_times.hpp"
 #include "sim/analysis/index/wording.hpp"
@@ -100,9 +100,10 @@ void add_shifts(Cause& cause, bool names_all) {
   const bool ends_alike = std::chrono::abs(cause.begin_shift + cause.wait_shift) <= unstated_shift_max;
   if (!ends_alike || words.empty()) add(cause.wait_shift, "is", "longer", "shorter");
   if (!words.empty())
-    cause.evidence.push_back({.pattern = names_all ? " (without the faults not named here, the violation {detail})"
-                                                   : " (without the faults not listed there, the violation {detail})",
-                              .detail = words});
+    cause.evidence.push_back({.pattern = names_all ? "without the faults not named here, the violation {detail}"
+                                                   : "without the faults not listed there, the violation {detail}",
+                              .detail = words,
+                              .kind = Evidence::Kind::remark});
 }
 
 /// The part of a cause that its sentence tells.
@@ -121,25 +122,7 @@ Cause told_part_of(Cause cause) {
     all = std::move(brief);
   }
 
-  constexpr std::int64_t faults_max = 5;
-  const std::int64_t faults =
-      std::count_if(all.begin(), all.end(), [](const Evidence& one) { return one.occurrence.has_value(); });
-  // The earliest further faults are the least telling.
-  std::int64_t excess = faults - faults_max, told = 0;
-  std::erase_if(all, [&excess](const Evidence& one) { return one.kind == Kind::further_fault && excess-- > 0; });
-  std::erase_if(all, [&told](const Evidence& one) { return one.occurrence && ++told > faults_max; });
-  if (faults > faults_max)
-    all.push_back({.pattern = "these are {count} of the {total} faults that run --json lists",
-                   .count = faults_max,
-                   .total = faults});
-  add_shifts(cause, faults <= faults_max);
-  if (cause.fault_test == FaultTest::sufficient)
-    all.push_back({.pattern = " (fewer faults may suffice: their test reached its limit)"});
-  if (cause.fault_test == FaultTest::too_long)
-    all.push_back({.pattern = " (the faults were not tested: the run is too long to repeat)"});
-  if (cause.fault_test == FaultTest::not_repeatable)
-    all.push_back({.pattern = " (the faults were not tested: the run did not repeat)"});
-  return cause;
+  return exports::within_limits(std::move(cause));
 }
 
 std::string_view joint_between(const Evidence& one, const Evidence& next) {
@@ -160,23 +143,58 @@ template <class TimeWords>
 std::string sentence_of(const Trace& trace, const Cause& cause, const TimeWords& time_words) {
   std::string text;
   for (const Evidence& one : told_part_of(cause).evidence) {
-    if (!text.empty()) text += joint_between(*std::prev(&one), one);
-    if (one.fact) {
-      text += exports::Narrator(trace).fill(one.pattern, *one.fact);
-      continue;
-    }
-    text += fmt::format(fmt::runtime(one.pattern), fmt::arg("who", trace.name_of(one.who)),
-                        fmt::arg("whom", trace.name_of(one.whom)), fmt::arg("group", names_of(trace, one.group)),
-                        fmt::arg("was", one.group.size() > 1 ? "were" : "was"), fmt::arg("at", time_words(one.at)),
-                        fmt::arg("until", time_words(one.until)), fmt::arg("length", exports::short_length(one.length)),
-                        fmt::arg("count", one.count), fmt::arg("total", one.total),
-                        fmt::arg("resource", quoted(trace, one.resource)), fmt::arg("detail", one.detail));
-    if (one.pattern.ends_with(" to {until}") && one.until == trace.end()) text += ", when the run ended";
+    const std::string words = exports::filled(trace, one.pattern, one, time_words);
+    if (one.kind == Evidence::Kind::remark)
+      text += " (" + words + ')';
+    else
+      text += std::string(text.empty() ? "" : joint_between(*std::prev(&one), one)) + words;
   }
   return text;
 }
 
 }  // namespace
+
+Cause exports::within_limits(Cause cause) {
+  using Kind = Evidence::Kind;
+  std::vector<Evidence>& all = cause.evidence;
+  constexpr std::int64_t faults_max = 5;
+  const std::int64_t faults =
+      std::count_if(all.begin(), all.end(), [](const Evidence& one) { return one.occurrence.has_value(); });
+  // The earliest further faults are the least telling.
+  std::int64_t excess = faults - faults_max, told = 0;
+  std::erase_if(all, [&excess](const Evidence& one) { return one.kind == Kind::further_fault && excess-- > 0; });
+  std::erase_if(all, [&told](const Evidence& one) { return one.occurrence && ++told > faults_max; });
+  if (faults > faults_max)
+    all.push_back({.pattern = "these are {count} of the {total} faults that run --json lists",
+                   .count = faults_max,
+                   .total = faults});
+  add_shifts(cause, faults <= faults_max);
+  if (cause.fault_test == FaultTest::sufficient)
+    all.push_back({.pattern = "fewer faults may suffice: their test reached its limit", .kind = Kind::remark});
+  if (cause.fault_test == FaultTest::too_long)
+    all.push_back({.pattern = "the faults were not tested: the run is too long to repeat", .kind = Kind::remark});
+  if (cause.fault_test == FaultTest::not_repeatable)
+    all.push_back({.pattern = "the faults were not tested: the run did not repeat", .kind = Kind::remark});
+  return cause;
+}
+
+std::string exports::filled(const Trace& trace, std::string_view pattern, const Evidence& evidence,
+                            const std::function<std::string(TrueTime)>& time_words) {
+  if (evidence.fact) return Narrator(trace).fill(pattern, *evidence.fact);
+  const std::string text = fmt::format(
+      fmt::runtime(pattern), fmt::arg("who", trace.name_of(evidence.who)),
+      fmt::arg("whom", trace.name_of(evidence.whom)), fmt::arg("group", names_of(trace, evidence.group)),
+      fmt::arg("was", evidence.group.size() > 1 ? "were" : "was"), fmt::arg("at", time_words(evidence.at)),
+      fmt::arg("until", time_words(evidence.until)), fmt::arg("length", exports::short_length(evidence.length)),
+      fmt::arg("count", evidence.count), fmt::arg("total", evidence.total),
+      fmt::arg("resource", quoted(trace, evidence.resource)), fmt::arg("detail", evidence.detail));
+  return pattern.ends_with(" to {until}") && evidence.until == trace.end() ? text + ", when the run ended" : text;
+}
+
+bool is_one_pause(const Cause& cause) {
+  const std::vector<Evidence> told = told_part_of(cause).evidence;
+  return cause.mechanism == Mechanism::paused_past_expiry && told.size() == 2 && told[1].kind == Evidence::Kind::expiry;
+}
 
 bool continues_clause(const Evidence& evidence) {
   return evidence.pattern.starts_with(',') || evidence.pattern.starts_with(' ');

@@ -15,6 +15,7 @@ class HolderEvents {
     const auto is_this_grant = [&](const Evidence& one) { return one.who == hold.client && one.at == granted; };
     if (mechanism_ == Mechanism::granted_while_held && find(is_this_grant) != nullptr) return;
     std::vector<Evidence> clause = {context("{who} acquired the lock at {at}", hold, granted)};
+    clause.front().event = FactKind::granted;
     Evidence nodes = context(" with its key on {group}", hold, granted);
     for (const KeyLease* key : run_.keys_of(hold, granted)) nodes.group.push_back(key->node);
     std::sort(nodes.group.begin(), nodes.group.end());
@@ -73,7 +74,8 @@ class HolderEvents {
     insert({{.pattern = "{who} became master at {at}",
              .who = promotion->process,
              .at = promotion->at,
-             .kind = Kind::context}},
+             .kind = Kind::context,
+             .event = FactKind::role_changed}},
            promotion->at);
   }
 
@@ -101,8 +103,9 @@ class HolderEvents {
   void insert(const std::vector<Evidence>& clause, TrueTime at) {
     auto next = std::find_if(told_.begin(), told_.end(), [at](const Evidence& one) {
       return one.kind == Kind::further_fault ||
-             (one.fault == 0 &&
-              (one.kind == Kind::expiry || one.at == TrueTime() ? std::max(one.at, one.until) : one.at) > at);
+             (one.fault == 0 && (one.kind == Kind::expiry || one.until == one.at + 1ns || one.at == TrueTime()
+                                     ? std::max(one.at, one.until)
+                                     : one.at) > at);
     });
     while (next != told_.begin() && next != told_.end() && continues_clause(*next)) --next;
     told_.insert(next, clause.begin(), clause.end());
@@ -118,7 +121,8 @@ class HolderEvents {
             .whom = key.ended_by,
             .group = {key.node},
             .at = key.life.end,
-            .detail = "at"};
+            .detail = "at",
+            .event = key.end == End::expired ? std::optional(FactKind::key_expired) : std::nullopt};
   }
 
   const CauseIndex& run_;
@@ -145,7 +149,10 @@ Evidence failed_attempts_of(const Violation& wait) {
   return {.pattern = "no attempt by {group} succeeded from {at} to {until}",
           .group = wait.clients,
           .at = wait.at,
-          .until = wait.at + wait.lasted};
+          .until = wait.at + wait.lasted,
+          .length = wait.lasted,
+          .kind = Evidence::Kind::wait,
+          .label = wait.check == Check::stuck_lock ? "lock unavailable for {length}" : "no grant for {length}"};
 }
 
 void add_longest_key(const CauseIndex& run, const Violation& wait, Cause& cause) {
@@ -165,7 +172,8 @@ void add_longest_key(const CauseIndex& run, const Violation& wait, Cause& cause)
                             .group = {longest->node},
                             .at = longest->life.begin,
                             .until = longest->life.end,
-                            .kind = Evidence::Kind::context});
+                            .kind = Evidence::Kind::context,
+                            .event = FactKind::key_set});
 }
 
 std::vector<const KeyLease*> ended_keys(const CauseIndex& run, const Hold& hold, TrueTime at) {

@@ -73,7 +73,9 @@ Cause LateHolder::cause() const {
               {{.pattern = "{who}'s request at {at} was refused by {whom}",
                 .who = who_,
                 .whom = request->server,
-                .at = request->life.begin},
+                .at = request->life.begin,
+                .event = FactKind::message_sent,
+                .label = "{whom} refuses its request"},
                expiry()}};
   for (const Fact* start : run_.events(FactKind::acquire_started, {*hold_.granted, expired_}))
     if (const Hold* next = run_.hold(start->acquisition);
@@ -225,7 +227,8 @@ std::optional<Evidence> LateHolder::first_disturbed_request() const {
                   .who = who_,
                   .whom = request.server,
                   .at = request.life.begin,
-                  .until = is_in_time ? request.life.end : request.life.begin};
+                  .until = is_in_time ? request.life.end : request.life.begin,
+                  .event = FactKind::message_sent};
 }
 
 bool LateHolder::explains_delay(Duration delay) const {
@@ -251,8 +254,11 @@ std::string LateHolder::ending() const {
 Evidence LateHolder::late_return() const {
   return {.pattern = "{who}'s acquire returned {length} into its lease",
           .who = who_,
+          .at = *hold_.granted,
           .until = *hold_.granted + 1ns,
-          .length = *hold_.granted - taken_};
+          .length = *hold_.granted - taken_,
+          .event = FactKind::granted,
+          .label = "acquire returns {length} into its lease"};
 }
 
 Cause LateHolder::late_grant() const {
@@ -288,14 +294,17 @@ std::optional<Cause> LateHolder::store_wait() const {
                    {{.pattern = "{who} sent a write at {at}, and it was in flight for {length}",
                      .who = who_,
                      .at = wait.begin,
-                     .length = write->at - wait.begin},
+                     .length = write->at - wait.begin,
+                     .event = FactKind::message_sent,
+                     .label = "sends a write, in flight for {length}"},
                     expiry()}};
   return Cause{Mechanism::slow_store,
                {{.pattern = "{who} waited for {whom} from {at} to {until}",
                  .who = who_,
                  .whom = slowest->server,
                  .at = wait.begin,
-                 .until = wait.end},
+                 .until = wait.end,
+                 .event = FactKind::message_sent},
                 expiry()}};
 }
 

@@ -18,9 +18,11 @@ std::optional<Cause> cause_by_breach(Cause cause, const Breach& breach, const Ru
   if (failures.empty() || is_liveness(failures.front().check) || !is_damage_of(breach, failures.front(), run))
     return std::nullopt;
   cause.evidence.push_back({.pattern = "{detail}",
+                            .who = run.trace.facts()[breach.fact].process,
                             .at = run.trace.facts()[breach.fact].at,
                             .detail = breach.what,
-                            .kind = Evidence::Kind::breach});
+                            .kind = Evidence::Kind::breach,
+                            .event = run.trace.facts()[breach.fact].kind});
   return cause;
 }
 

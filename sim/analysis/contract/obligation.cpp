@@ -33,7 +33,7 @@ constexpr std::array<ObligationWords, static_cast<std::size_t>(Obligation::count
     {"grant", "a lock is granted only with its key on enough servers, or at the head of the queue",
      "nothing keeps a second client out of the critical section"},
     {"expiry", "a lock's key has the right TTL as soon as it is written",
-     "a client that crashes blocks all the others"},
+     "a crash can leave a key that does not expire by itself"},
     {"validity", "a lease ends no later than its key", "a holder can rely on a lock that another client has"},
     {"elapsed_time", "a lock that states a validity, or needs a majority, grants no lease that has expired already",
      "a client enters the critical section without the lock"},

@@ -45,8 +45,13 @@ class Teller {
       case FactKind::declared_down:
       case FactKind::found_well:
       case FactKind::vote_granted:
-      case FactKind::elected:
       case FactKind::clients_closed:
+        break;
+      case FactKind::elected:
+        // Only a leader counts such a TTL down, and a new one begins anew.
+        if (ttl_clock_ == ClockKind::monotonic)
+          for (auto& open : open_keys_)
+            if (open.second.timed_at < fact.at && !trace_.expires_by_clients(open.first.second)) open.second.deadline = no_deadline;
         break;
       case FactKind::monotonic_clock_set:
       case FactKind::wall_clock_set:
@@ -71,6 +76,7 @@ class Teller {
         take_crash(fact, index);
         break;
       case FactKind::restarted:
+        if (std::vector<TimeSpan>& downs = crashes_[fact.process]; !downs.empty()) downs.back().end = fact.at;
         end_condition(fact, Condition::Trouble::crashed);
         if (const auto slow = slowdowns_.find(fact.process); slow != slowdowns_.end() && slow->second != 1000)
           begin_condition(fact, index, Condition::Trouble::slowed);
@@ -233,6 +239,7 @@ class Teller {
     end_condition(fact, Condition::Trouble::slowed);
     end_condition(fact, Condition::Trouble::occupied);
     begin_condition(fact, index, Condition::Trouble::crashed);
+    crashes_[fact.process].push_back({fact.at, TrueTime::max()});
     for (Exchange& request : story_.exchanges)
       if (request.client == fact.process && request.life.end == TrueTime::max()) request.life.end = fact.at;
   }
@@ -337,8 +344,14 @@ class Teller {
   TrueTime expiry_of(ProcessId node, const OpenKey& key) const {
     if (key.deadline == no_deadline) return TrueTime::max();
     // Redis compares whole milliseconds, and in the very millisecond of its deadline a key still exists.
-    return KeyDeadline{node, story_.keys[key.index].resource, Duration(key.deadline) + 1ms, key.timed_at}
+    const TrueTime due = KeyDeadline{node, story_.keys[key.index].resource, Duration(key.deadline) + 1ms, key.timed_at}
         .in_true_time(trace_, story_, ttl_clock_);
+    // Nothing expires on a server that is down.
+    const auto crashes = crashes_.find(node);
+    if (crashes == crashes_.end()) return due;
+    const auto next = std::partition_point(crashes->second.begin(), crashes->second.end(),
+                                           [due](const TimeSpan& down) { return down.begin < due; });
+    return next == crashes->second.begin() ? due : std::max(due, next[-1].end);
   }
 
   void take_key_set(const Fact& fact, std::size_t index) {
@@ -557,6 +570,7 @@ class Teller {
   const History& history_;
   Story& story_;
   const WallNames wall_;
+  std::map<ProcessId, std::vector<TimeSpan>> crashes_;
   const ClockKind ttl_clock_ = ttl_clock_of(trace_);
   std::map<std::pair<ProcessId, ClockKind>, ClockSegment> last_segment_;
   std::map<std::pair<ProcessId, ClockKind>, std::int64_t> told_rate_;

@@ -28,6 +28,7 @@ void word_link_fault(const CauseIndex& run, const FaultSpec& spec, Evidence& evi
     sides[1] = "all others";
   evidence.detail = fmt::format("{}", fmt::join(sides, spec.one_way ? " -> " : " | "));
   const bool is_stall = spec.kind == FaultKind::stall;
+  evidence.event = is_stall || spec.kind == FaultKind::partition ? FactKind::link_cut : FactKind::link_changed;
   if (spec.kind == FaultKind::slow_link || spec.kind == FaultKind::loss) {
     LinkChange change;
     change.delay_factor = std::llround(spec.factor * 1e3);
@@ -111,12 +112,14 @@ Evidence fault_evidence(const CauseIndex& run, const FaultSpec& spec, const Faul
   switch (spec.kind) {
     case FaultKind::stop:
     case FaultKind::suspend:
+      evidence.event = spec.kind == FaultKind::stop ? FactKind::stopped : FactKind::suspended;
       word_pause(run, spec, evidence);
       break;
     case FaultKind::crash:
     case FaultKind::restart:
     case FaultKind::power_loss:
     case FaultKind::shutdown:
+      evidence.event = FactKind::crashed;
       word_crash(run, spec, evidence);
       break;
     case FaultKind::partition:
@@ -128,20 +131,26 @@ Evidence fault_evidence(const CauseIndex& run, const FaultSpec& spec, const Faul
     case FaultKind::slow:
     case FaultKind::slow_server:
       evidence.pattern = "{group} {was} slowed down from {at} to {until}";
+      evidence.event = FactKind::slowed;
       break;
     case FaultKind::slow_command:  // which may wait for the command before it
       evidence.pattern = "{group} got a slow command of {length} at {at}";
+      evidence.event = FactKind::slow_command_began;
       evidence.length = fault.lasts.value_or(0s);
       break;
     case FaultKind::step_clock:
       evidence.pattern = spec.by > 0s ? "{group}'s clock jumped {length} ahead at {at}"
                                       : "{group}'s clock jumped back by {length} at {at}";
       evidence.length = std::chrono::abs(spec.by);
+      evidence.event = FactKind::wall_clock_set;
+      evidence.label = spec.by > 0s ? "clock jumps {length} ahead" : "clock jumps back by {length}";
       evidence.who = fault.processes.front();
       break;
     case FaultKind::drift:
       evidence.pattern = "{group}'s clock ran {detail} from {at} to {until}";
       evidence.detail = fmt::format("{:g} % {}", std::abs(spec.ppm) / 1e4, spec.ppm > 0 ? "fast" : "slow");
+      evidence.event = FactKind::wall_clock_set;
+      evidence.label = "clock runs {detail}";
       evidence.who = fault.processes.front();
       break;
     default:

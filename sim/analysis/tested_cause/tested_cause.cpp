@@ -2,6 +2,7 @@
 
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/cause/events.hpp"
+#include "sim/analysis/cause/steps.hpp"
 #include "sim/analysis/tested_cause/fault_evidence.hpp"
 #include "sim/analysis/tested_cause/node_timeout.hpp"
 #include "sim/analysis/tested_cause/script_mechanism.hpp"
@@ -114,10 +115,12 @@ void add_late_resume(const CauseIndex& index, Cause& cause) {
         return one.occurrence && one.group == first.group && one.until >= pause->span.end;
       }))
     return;
-  cause.evidence.insert(
-      std::find_if(cause.evidence.begin(), cause.evidence.end(),
-                   [](const Evidence& one) { return one.kind == Evidence::Kind::further_fault; }),
-      {.pattern = "{who} resumed only at {at}, after another fault", .who = who, .at = pause->span.end});
+  cause.evidence.insert(std::find_if(cause.evidence.begin(), cause.evidence.end(),
+                                     [](const Evidence& one) { return one.kind == Evidence::Kind::further_fault; }),
+                        {.pattern = "{who} resumed only at {at}, after another fault",
+                         .who = who,
+                         .at = pause->span.end,
+                         .event = FactKind::resumed});
 }
 
 /// `index` and `violation` are those of the run with only `faults`.
@@ -180,7 +183,10 @@ Failure with_tested_cause(const Scenario& scenario, const Run& run, Failure fail
   const Cause cause = tested_cause_of(scenario, run, run.violations.at(failure.violation));
   failure.mechanism = cause.mechanism;
   failure.cause = describe(run.trace, cause);
-  failure.brief_cause = describe_briefly(run.trace, cause);
+  failure.brief_cause = is_one_pause(cause)
+                            ? describe_briefly(run.trace, cause)
+                            : paragraph_of(steps_of(run.trace, exports::Story(run.trace, run.history), run.violations,
+                                                    run.violations[failure.violation], cause));
   return failure;
 }
 

@@ -151,16 +151,19 @@ class Folder {
       for (std::size_t j = i + 1; j < scene_.lanes.size(); ++j)
         if (folding_.is_hidden[j] == 0 && are_alike(i, j)) same.push_back(j);
       if (same.size() + 1 < room_.alike) continue;
-      for (const std::size_t j : same) folding_.is_hidden[j] = 1;
+      for (const std::size_t j : same) {
+        folding_.is_hidden[j] = 1;
+        folding_.shown_as[j] = i;
+      }
       folding_.stands_for[i] = same.size() + 1;
       if (same.size() == 1) folding_.pairs[i] = same.front();
     }
     if (shown() > room_.lanes_always)
       for (std::size_t i = 0; i < scene_.lanes.size(); ++i)
-        if (scene_.lanes[i].role != Role::client && is_idle(i) && callouts_on(i).empty()) folding_.is_hidden[i] = 1;
+        if (scene_.lanes[i].role != Role::client && is_idle(i) && callouts_on(i).empty() && !has_step(i)) folding_.is_hidden[i] = 1;
     // Then a store, if that keeps all nodes: a majority can be counted only then.
     for (std::size_t i = 0; i < scene_.lanes.size(); ++i)
-      if (scene_.lanes[i].role == Role::store && shown() == room_.lanes + 1 && !scene_.shows_tokens &&
+      if (scene_.lanes[i].role == Role::store && shown() == room_.lanes + 1 && !scene_.shows_tokens && !has_step(i) &&
           callouts_on(i).empty())
         folding_.is_hidden[i] = 1;
     // Then those to which nothing happens but that they keep a key.
@@ -196,9 +199,17 @@ class Folder {
       if (callout.process == scene_.lanes[lane].process && callout.targets.empty()) words += callout.words;
     return words;
   }
+  /// A slide numbers no steps.
+  bool has_step(std::size_t lane) const {
+    const std::vector<CauseStep>& steps = recording_.steps.steps;
+    return room_.lanes_always > 0 &&
+           std::any_of(steps.begin(), steps.end(), [&](const CauseStep& one) { return one.process == scene_.lanes[lane].process; });
+  }
+
   /// The cause speaks of it, other than as one of a group.
   bool is_named(std::size_t lane) const {
     const ProcessId process = scene_.lanes[lane].process;
+    if (has_step(lane)) return true;
     return recording_.cause && std::any_of(recording_.cause->evidence.begin(), recording_.cause->evidence.end(),
                                            [&](const Evidence& one) { return one.who == process || one.whom == process; });
   }
@@ -398,6 +409,13 @@ Axis axis_from_afar(const Recording& recording, const Folding& folding, Stretch 
   return share_of(compressed) < std::min(0.3, share_of(linear) / 2) ? linear : compressed;
 }
 
+/// The steps and the violation, with a margin.
+Stretch stretch_of_cause(const Recording& recording) {
+  const TimeSpan span = span_of(recording.steps, recording.run.violations[*recording.headline]);
+  const std::int64_t margin = span.length().count() / 20 + 10 * recording.scene.typical_flight + 1;
+  return {std::max<std::int64_t>(0, span.begin.ns() - margin), std::min(recording.scene.end, span.end.ns() + margin)};
+}
+
 Stretch with_callouts(Stretch stretch, const Recording& recording) {
   const std::int64_t margin = (stretch.end - stretch.begin) / 20;
   for (const Callout& callout : recording.callouts) {
@@ -409,6 +427,12 @@ Stretch with_callouts(Stretch stretch, const Recording& recording) {
 }
 
 }  // namespace
+
+TimeSpan span_of(const CauseSteps& cause, const Violation& violation) {
+  TimeSpan span{violation.at, violation.at + violation.lasted};
+  for (const CauseStep& step : cause.steps) span = {std::min(span.begin, step.at), std::max(span.end, step.at)};
+  return span;
+}
 
 Folding folded_lanes(const Recording& recording) {
   return Folder(recording, {0, recording.scene.end}, room_for(Occasion::page)).fold();
@@ -423,6 +447,10 @@ Excerpt::Excerpt(const Recording& recording, Occasion occasion) {
                                                                      : stretch_of_headline(recording);
   Stretch stretch = short_one ? *short_one : choose_stretch(recording);
   if (is_slide) stretch = with_callouts(stretch, recording);
+  if (!is_slide && !recording.steps.steps.empty()) {
+    const Stretch cause = stretch_of_cause(recording);
+    stretch = scene.beats.size() > beats_max ? cause : Stretch{0, std::max(cause.end, scene.last_act)};
+  }
   folding = Folder(recording, stretch, room).fold();
   axis = is_slide ? axis_from_afar(recording, folding, stretch, room.width) : axis_of(scene, stretch);
 

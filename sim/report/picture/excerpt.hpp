@@ -14,6 +14,9 @@ namespace lockstep::picture {
 /// Of the whole run; Recording::folding has the result.
 Folding folded_lanes(const Recording& recording);
 
+/// What a picture must show of a run to explain this violation.
+TimeSpan span_of(const CauseSteps& cause, const Violation& violation);
+
 struct Excerpt {
   explicit Excerpt(const Recording& recording, Occasion occasion = Occasion::page);
 

@@ -118,6 +118,10 @@ std::string_view explain(Sign sign) {
       return "several events close together";
     case Sign::squeezed:
       return "idle time, compressed";
+    case Sign::band:
+      return "retries or renewals";
+    case Sign::orphan:
+      return "key without a holder";
     case Sign::ghost:
       return "previous run";
     case Sign::count:
@@ -331,6 +335,14 @@ class Sample {
         for (const float side : {-em(0.2F), em(0.2F)})
           sheet_.line({x + side - em(0.2F), middle_ + em(0.35F)}, {x + side + em(0.2F), middle_ - em(0.35F)}, look_.quiet,
                       em(0.08F));
+        break;
+      case Sign::band:
+        sheet_.fill(bar, mixed(look_.ground, one, 0.13), em(0.2F));
+        for (const float tick : {x - em(0.7F), x, x + em(0.7F)})
+          sheet_.line({tick, middle_ - em(0.25F)}, {tick, middle_ + em(0.25F)}, one, em(0.06F));
+        break;
+      case Sign::orphan:
+        sheet_.frame(bar, one, em(0.07F));
         break;
       case Sign::ghost:
         for (const float y : {bar.top, bar.bottom}) sheet_.dashed({left_, y}, {right_, y}, look_.quiet, em(0.09F));

@@ -74,6 +74,8 @@ enum class Sign : std::uint8_t {
   crowd,
   squeezed,
   ghost,
+  band,
+  orphan,
   count
 };
 

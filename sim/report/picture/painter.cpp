@@ -46,6 +46,7 @@ float Painter::column_for(float most) const {
       count(row);  // with its name
     }
     for (const Track& row : lane.states) count(row);
+    for (const Track& row : lane.bands) count(row);
     count(lane.conditions);
     if (in_.details)
       for (const Track& row : lane.timers) count(row);
@@ -92,6 +93,9 @@ void Painter::paint() {
   sheet_.unclip();
   std::vector<Written> above = std::exchange(later_, {});
   sheet_.clip(layout_.lanes);
+  place_steps();
+  place_accesses();
+  if (in_.messages && !in_.details) place_step_messages();
   if (in_.ghost != nullptr) paint_ghost();
   paint_lanes();
   if (in_.messages && !(in_.from_afar && scene_.is_about_election)) paint_messages();
@@ -103,12 +107,14 @@ void Painter::paint() {
   write_all(above);
   sheet_.unclip();
   sheet_.clip(layout_.lanes);
+  paint_leaders();
   write_all(later_);
   sheet_.unclip();
   paint_names();
   if (in_.overview) paint_overview();
   paint_range();
   paint_cursor();
+  paint_steps();
   sheet_.unclip();
 }
 
@@ -169,7 +175,16 @@ bool Painter::label_bar(const Area& bar, const std::vector<std::string>& wording
                         Colour ground) {
   for (const std::string& words : wordings) {
     std::optional<Written> label = fit(bar, {words}, face, colour, ground);
-    if (!label || !is_free(label->box)) continue;
+    if (!label) continue;
+    // It makes way for what was placed first, as far as its bar allows.
+    for (const Area& other : taken_)
+      if (const float by = other.right - label->box.left + 1; other.overlaps(label->box) && by <= label->room) {
+        label->box.left += by;
+        label->box.right += by;
+        label->at.x += by;
+        label->room -= by;
+      }
+    if (!is_free(label->box)) continue;
     taken_.push_back(label->box);
     later_.push_back(std::move(*label));
     return true;

@@ -44,6 +44,7 @@ class Painter {
   void paint_client(const Lane& lane, const LaneBox& box);
   void paint_waits(const Lane& lane, std::size_t number, const Area& row);
   void paint_hold(const Item& item, float x0, float x1, const Area& row);
+  void paint_lease_end(const exports::Hold& hold, const Area& bar, Colour colour);
   void paint_conditions(const Lane& lane, const LaneBox& box, float top, float bottom);
   // servers.cpp
   void paint_node(const Lane& lane, const LaneBox& box);
@@ -75,6 +76,34 @@ class Painter {
   void paint_rounds();
   // fitting.cpp
   void paint_fitting_messages(std::size_t first, std::size_t last, std::int64_t from);
+  // bands.cpp
+  void paint_bands(const Lane& lane, const LaneBox& box);
+  void paint_band(const Lane& lane, const Item& item, const Area& bar);
+  /// Its messages are drawn in its place.
+  bool is_open(std::uint32_t band) const;
+  bool is_in_closed_band(MessageId message) const;
+  // steps.cpp
+  struct StepMark {
+    const CauseStep* step = nullptr;
+    std::string words;
+    Point event{}, number{};
+    Area lane{}, box{};
+    bool has_sign = false;  ///< its lane marks the event anyway
+  };
+  /// Nothing if its event is not on the screen.
+  std::optional<StepMark> mark_of(const CauseStep& step) const;
+  float share_on_bars(const Area& box) const;
+  bool place_step(StepMark& mark, float wide);
+  void place_steps();
+  void paint_leaders();
+  void paint_steps();
+  // labels.cpp
+  /// Within the lane, with a line to `at`; false: there is no room.
+  bool label_near(Point at, const LaneBox& lane, const std::string& words, Colour colour);
+  void place_accesses();
+  void name_arrow(const Arrow& arrow, const std::string& words);
+  void place_step_messages();
+  bool is_labelled(std::size_t fact) const { return std::count(labelled_.begin(), labelled_.end(), fact) > 0; }
   // callouts.cpp
   void paint_callouts();
   /// Nothing if its lane is not on the screen.
@@ -183,6 +212,15 @@ class Painter {
   std::vector<Pending> key_ends_;  // what became of keys, told after their names
   std::vector<Written> later_;     // labels that are still to be drawn
   std::vector<Area> taken_;        // by free labels
+  struct Leader {
+    Point from, to;
+    Colour colour;
+  };
+  std::vector<Leader> leaders_;
+  std::vector<StepMark> steps_;
+  std::vector<const Arrow*> step_arrows_;
+  std::vector<std::size_t> labelled_;  // facts that need no further label
+  std::vector<Area> bar_rows_;         // of the lanes on the screen
 };
 
 template <class One, class Many>

@@ -9,10 +9,11 @@ namespace lockstep::picture {
 
 void Painter::paint_callouts() {
   std::vector<Area> kept;  // labels that no callout may displace
+  for (const StepMark& step : steps_) kept.push_back(step.box);
   float last_arrow = -1e6F;
   for (const Callout& callout : in_.recording.callouts) {
     const std::optional<float> y = middle_of_lane(callout.process);
-    if (!y) continue;
+    if (!y || (callout.targets.empty() && !in_.steps().empty())) continue;
     const LaneClock& clock = clock_of(*scene_.lane(callout.process));
     const float begin = x(clock, callout.span.begin.ns()), end = x(clock, callout.span.end.ns());
     if (end < layout_.plot.left || begin > layout_.plot.right) continue;
@@ -26,6 +27,7 @@ void Painter::paint_callouts() {
       if (at.x > last_arrow - em(3) && at.x < last_arrow + em(0.6F)) at.x = last_arrow + em(0.6F);
       if (!paint_callout_arrows(callout, at, colour)) continue;
       last_arrow = at.x;
+      if (callout.tone == Callout::Tone::violation && !in_.steps().empty()) continue;
     }
     const LaneBox& box = layout_.boxes[scene_.lane_of[callout.process.value]];
     const Area near{at.x - em(1.5F), box.top, std::max(at.x, end) + em(1.5F), box.bottom};

@@ -38,6 +38,7 @@ void Painter::paint_client(const Lane& lane, const LaneBox& box) {
         [&](float x0, float x1, const Group&) {
           sheet_.fill({x0, y - em(0.1F), x1, y + em(0.1F)}, colour.faded(0.5));
         });
+  if (in_.messages && !in_.from_afar) paint_bands(lane, box);
   paint_conditions(lane, box, y - in_.metrics.half_label(), y + in_.metrics.half_label());
   paint_marks(lane, box, y);
 }
@@ -121,8 +122,8 @@ void Painter::paint_hold(const Item& item, float x0, float x1, const Area& row) 
     const Item& part = doubts.items()[d];
     if (part.ref != item.ref) continue;
     const std::string length = exports::short_length(Duration(part.end - part.begin));
-    if (part.end < hold.believed_until.ns())
-      doubt(part.begin, part.end, {fmt::format("key unavailable for {}", length)});
+    if (static_cast<DoubtLook>(part.look) == DoubtLook::unavailable)
+      doubt(part.begin, part.end, {fmt::format("key unavailable for {}", length), "key unavailable"});
     else
       doubt(part.begin, part.end,
             {fmt::format("key lost, stale holder for {}", length), "key lost"});
@@ -135,6 +136,7 @@ void Painter::paint_hold(const Item& item, float x0, float x1, const Area& row) 
     use(Sign::longer);
     sheet_.line({px, row.top}, {px, row.bottom}, colour, em(0.1F));
   }
+  if (!in_.details && !in_.from_afar) paint_lease_end(hold, bar, colour);
   if (in_.details && hold.valid_until < in_.recording.story.end) {
     // The end of the validity, by its own clock: a post that stands out of the bar.
     const float px = x(clock, hold.valid_until.ns());
@@ -162,6 +164,24 @@ void Painter::paint_hold(const Item& item, float x0, float x1, const Area& row) 
             mixed(look_.ground, look_.fill(colour_of(hold.client)), 0.8));
   if (wrong) label_bar(*wrong, wrong_words, Face::small, look_.danger_text.faded(seen), look_.ground.faded(0.9));
   hit(bar, Hit::Target::fact, static_cast<std::uint32_t>(hold.grant_fact));
+}
+
+/// Of a holder that left in time: a pause would have had to last until there.
+void Painter::paint_lease_end(const exports::Hold& hold, const Area& bar, Colour colour) {
+  if (hold.valid_until <= hold.believed_until || hold.valid_until > in_.recording.story.end) return;
+  const Lane& lane = *scene_.lane(hold.client);
+  // Beyond the client's next acquire it would be taken for that one's.
+  for (const Track& row : lane.beliefs)
+    if (row.first_from(hold.believed_until.ns()) < row.first_from(hold.valid_until.ns())) return;
+  const float end = x(clock_of(lane), hold.valid_until.ns());
+  if (end > layout_.plot.right) return;
+  use(Sign::valid_until);
+  sheet_.line({bar.right, bar.bottom - 1}, {end, bar.bottom - 1}, colour.faded(0.3), em(0.06F));
+  sheet_.line({end, bar.top}, {end, bar.bottom}, colour.faded(0.7), em(0.1F));
+  sheet_.disc({end, bar.top}, em(0.14F), colour);
+  const std::string words = "lease would end";
+  label_bar({std::max(bar.right, end - width(Face::small, words) - em(0.7F)), bar.top, end, bar.bottom}, {words}, Face::small,
+            look_.quiet, look_.ground.faded(0.85));
 }
 
 void Painter::paint_conditions(const Lane& lane, const LaneBox& box, float top, float bottom) {

@@ -23,7 +23,8 @@ void Painter::paint_fitting_messages(std::size_t first, std::size_t last, std::i
   // Of those on one spot, the last request is drawn.
   std::vector<const Arrow*> candidates;
   for (std::size_t i = last; i-- > first && last - i <= 20 * candidates_max;) {
-    if (scene_.arrows[i].arrived >= from && is_between_shown_lanes(scene_.arrows[i]))
+    if (scene_.arrows[i].arrived >= from && is_between_shown_lanes(scene_.arrows[i]) &&
+        !is_in_closed_band(in_.recording.story.trips[scene_.arrows[i].trip].message))
       candidates.push_back(&scene_.arrows[i]);
     if (candidates.size() > candidates_max) return;
   }

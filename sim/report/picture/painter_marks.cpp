@@ -123,7 +123,7 @@ void Painter::paint_marks(const Lane& lane, const LaneBox& box, float y) {
     if (is_client && look != MarkLook::clock_set) return;
     const std::string words = mark_words(lane, item);
     const bool is_in_role_bar = (look == MarkLook::promoted || look == MarkLook::candidate) && in_.shows_state(lane, StateRow::role);
-    if (words.empty() || is_in_role_bar) return;
+    if (words.empty() || is_in_role_bar || is_labelled(item.fact)) return;
     taken_.push_back({at - em(0.35F), y - em(0.35F), at + em(0.35F), y + em(0.35F)});
     labels.push_back({{at + em(0.6F), y - in_.metrics.half_label()}, words, is_bad ? look_.danger_text : look_.quiet,
                       item.weight});

@@ -138,9 +138,7 @@ void Painter::paint_arrow(const Arrow& arrow, double seen, bool has_label) {
            label_free({at.x - wide - em(0.4F), at.y}, words, Face::small, ink);
   };
   if (is_at_sender) {
-    const LaneBox& box = layout_.boxes[arrow.from];
-    for (const float top : {std::min(start.y + em(0.2F), box.bottom - high), std::max(start.y - high - em(0.2F), box.top)})
-      if (place_beside({start.x, top})) return;
+    label_near(start, layout_.boxes[arrow.from], words, mixed(look_.ink, colour, 0.6));
     return;
   }
   for (const float part : {0.5F, 0.7F, 0.3F})
@@ -163,7 +161,7 @@ std::string Painter::arrow_words(const Arrow& arrow) const {
       words = "sent again";
     else if (flight > slow_flights * scene_.typical_flight)
       words = "in flight for " + exports::short_length(Duration(flight));
-    if (in_.every_message && !trip.is_reply) words = message_name(in_.recording, trip) + (words.empty() ? "" : " ") + words;
+    if (!in_.from_afar && !trip.is_reply) words = message_name(in_.recording, trip) + (words.empty() ? "" : " ") + words;
   }
   if (arrow.is_lost) words += words.empty() ? "lost" : " lost";
   if (trip.ignored) words += words.empty() ? "too late" : " (too late)";
@@ -200,7 +198,7 @@ void Painter::paint_messages() {
     std::map<std::pair<std::uint16_t, std::uint16_t>, float> lost, delivered;  // from afar, where the last one between two lanes was
     for (auto at = from_arrow; at != to_arrow && drawn < notable_max; ++at) {
       const Arrow& arrow = scene_.arrows[*at];
-      if (!is_on_screen(arrow)) continue;
+      if (!is_on_screen(arrow) || std::count(step_arrows_.begin(), step_arrows_.end(), &arrow) > 0) continue;
       if (in_.from_afar && arrow.weight != Weight::danger) {
         if (arrow.is_ordinary) continue;
         if (arrow.is_lost) {
@@ -221,6 +219,9 @@ void Painter::paint_messages() {
       paint_arrow(arrow, strength(in_.recording.story.trips[arrow.trip].sent_fact), !is_crowd);
       ++drawn;
     }
+    for (const Arrow* arrow : step_arrows_)
+      if (arrow->sent <= to && is_on_screen(*arrow))
+        paint_arrow(*arrow, strength(in_.recording.story.trips[arrow->trip].sent_fact), false);
     paint_selected_messages(first, last);
     if (in_.every_message && !in_.from_afar) paint_fitting_messages(first, last, from);
     return;
@@ -285,7 +286,7 @@ void Painter::paint_selected_messages(std::size_t first, std::size_t last) {
     const Arrow& arrow = scene_.arrows[i];
     const exports::Trip& trip = in_.recording.story.trips[arrow.trip];
     const bool is_meant = (chosen && trip.acquisition == chosen) || (in_.pointed_at && trip.message == in_.pointed_at);
-    if (!is_meant || !is_between_shown_lanes(arrow)) continue;
+    if (!is_meant || !is_between_shown_lanes(arrow) || is_in_closed_band(trip.message)) continue;
     paint_arrow(arrow, 1, false);
     ++drawn;
   }
@@ -304,7 +305,9 @@ void Painter::paint_rounds() {
     const LaneClock& clock = clock_of(lane);
     const float x0 = x(clock, at->begin), x1 = x(clock, at->end);
     if (x1 - x0 < em(0.8F) || x1 < layout_.plot.left || in_.is_hidden(at->lane)) continue;
-    if (!in_.details && !at->is_try) continue;
+    if (!in_.details && (!at->is_try || is_in_closed_band(in_.recording.fact(at->fact).message))) continue;
+    const auto is_of_round = [&](const Arrow* arrow) { return arrow->from == at->lane && arrow->sent == at->begin; };
+    if (std::any_of(step_arrows_.begin(), step_arrows_.end(), is_of_round)) continue;  // its name has the votes
     ++drawn;
     use(Sign::round);
     const LaneBox& box = layout_.boxes[at->lane];

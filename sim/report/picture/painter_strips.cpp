@@ -36,7 +36,7 @@ Area Painter::paint_expired(const Item& item, const Area& bar, Colour colour) {
   const std::int64_t until = hold.lapses.empty() ? item.end : std::min(item.end, hold.lapses.front().begin.ns());
   for (std::size_t d = doubts.first_after(item.begin); d < doubts.items().size() && doubts.items()[d].begin < until; ++d)
     if (const Item& doubt = doubts.items()[d]; doubt.ref == item.ref && doubt.end >= hold.believed_until.ns())
-      hollow(doubt.begin, until, "key lost");
+      hollow(doubt.begin, until, static_cast<DoubtLook>(doubt.look) == DoubtLook::lost ? "key lost" : "key unavailable");
   return valid;
 }
 
@@ -71,8 +71,20 @@ void Painter::paint_strip(const Strip& strip, const Area& area) {
       });
   paint_overlaps(strip, top, bottom);
   taken_.insert(taken_.end(), bars.begin(), bars.end());
-  if (beside.size() > names_beside_max) return;
+  if (beside.size() > names_beside_max) beside.clear();
   for (const Pending& label : beside) label_free(label.at, label.words, Face::strong, label.colour);
+  each_visible(
+      strip.orphans, true_time_,
+      [&](const Item& item, float x0, float x1) {
+        const Area bar{x0, top + em(0.15F), x1, bottom - em(0.15F)};
+        const ProcessId owner(item.ref);
+        use(Sign::orphan);
+        sheet_.fill(bar, look_.ground);
+        sheet_.frame(bar, colour_of(owner).faded(0.7), em(0.07F));
+        label_bar(bar, {fmt::format("no holder, but {}'s {} remains", name(owner), scene_.record_name), "no holder"}, Face::small,
+                  look_.quiet, look_.ground);
+      },
+      [](float, float, const Group&) {});
 }
 
 /// Where more than one is inside: grey if they may be, else hatched, framed, and told beneath.
@@ -105,6 +117,14 @@ void Painter::paint_overlaps(const Strip& strip, float top, float bottom) {
     sheet_.frame(part, look_.danger, em(0.1F), em(0.1F));
     taken_.push_back(part);
   };
+  const auto hit_violation = [&](const Area& area, const Item& overlap) {
+    auto flag = std::partition_point(scene_.flags.begin(), scene_.flags.end(), [&](const Flag& one) { return one.at < overlap.begin; });
+    for (; flag != scene_.flags.end() && flag->at <= overlap.end; ++flag)
+      if (const Violation& one = in_.recording.run.violations[flag->violation];
+          one.check == Check::mutual_exclusion && one.resource == strip.lock)
+        return hit(area, Hit::Target::flag, static_cast<std::uint32_t>(one.fact), flag->violation);
+    hit(area, Hit::Target::fact, overlap.fact);
+  };
   const auto share = [&](float x0, float x1, const std::vector<std::string>& wordings) {
     const Area part{x0, top, std::max(x1, x0 + em(0.15F)), bottom};
     use(Sign::holder);
@@ -134,7 +154,7 @@ void Painter::paint_overlaps(const Strip& strip, float top, float bottom) {
         wordings.push_back(fmt::format("{} holders, {}", overlap.most, length));
         wordings.push_back(fmt::format("{} holders", overlap.most));
         tell(x0, wordings);
-        hit({x0, top, std::max(x1, x0 + em(0.2F)), bottom + em(1)}, Hit::Target::fact, item.fact);
+        hit_violation({x0, top, std::max(x1, x0 + em(0.2F)), bottom + em(1)}, item);
       },
       [&](float x0, float x1, const Group& group) {
         std::size_t most = 0, too_many = 0, times = 0;
@@ -151,7 +171,7 @@ void Painter::paint_overlaps(const Strip& strip, float top, float bottom) {
           mark(x0, x1);
           tell(x0, {fmt::format("{} holders, {} times", too_many, times), fmt::format("{} holders", too_many)});
         }
-        hit({x0, top, x1, bottom + em(1)}, Hit::Target::fact, strip.overlaps.items()[group.item].fact);
+        hit_violation({x0, top, x1, bottom + em(1)}, strip.overlaps.items()[group.item]);
       });
 }
 

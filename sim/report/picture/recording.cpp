@@ -60,6 +60,7 @@ Recording::Recording(Scenario of, Run recorded)
       told_cause(cause && is_whole(run) ? analysis::with_breach_of_script(*cause, scenario, run) : cause),
       reason(told_cause ? describe(run.trace, *told_cause) : ""),
       short_reason(told_cause ? short_text_of(run.trace, *told_cause) : ""),
+      steps(told_cause ? steps_of(run.trace, story, run.violations, run.violations[*headline], *told_cause) : CauseSteps()),
       callouts(callouts_of(run, story, headline, cause)),
       folding(folded_lanes(*this)),
       caveats(is_whole(run) && !run.is_real ? analysis::caveats_of(scenario, run, verdict, 5 * recording_tested_events_max)

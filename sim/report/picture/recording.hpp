@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 
+#include "sim/analysis/cause/steps.hpp"
 #include "sim/analysis/index/causality.hpp"
 #include "sim/analysis/index/narrator.hpp"
 #include "sim/analysis/index/story.hpp"
@@ -33,6 +34,7 @@ struct Recording {
   const std::optional<Cause> told_cause;      ///< the same, or the obligation that the user's lock broke first
   const std::string reason;                   ///< why it could happen; may be empty
   const std::string short_reason;             ///< the same with rounded times
+  const CauseSteps steps;                     ///< of `told_cause`
   const std::vector<Callout> callouts;
   const Folding folding;                      ///< the lanes of the whole run: those that are alike as one, a crowd left out
   const std::vector<analysis::Caveat> caveats;  ///< as `run` has them; none for the beginning of a run

@@ -56,6 +56,9 @@ enum class MarkLook : std::uint8_t {
 
 /// Looks of the items of `Lane::roles`.
 enum class RoleLook : std::uint8_t { master, replica };
+/// Looks of the items of `Lane::doubts`. unavailable: a replica or a disk still has the key.
+enum class DoubtLook : std::uint8_t { lost, unavailable };
+
 /// Looks of the items of `Lane::disk`.
 enum class DiskLook : std::uint8_t { flushed, snapshot };
 
@@ -71,12 +74,13 @@ struct Lane {
   std::vector<Track> timers;  ///< per row of `keys`: a key's time to live by the node's own clock, ref into Story::keys
   Track conditions;           ///< ref into Story::conditions
   Track busy;                 ///< clients: waiting for an answer
-  Track doubts;               ///< clients: inside although the servers have its key no more; ref into Story::holds
+  Track doubts;               ///< clients: inside although the servers have its key no more; ref into Story::holds, look DoubtLook
   Track roles;                ///< nodes of a group: look RoleLook, ref: the master's process id
   Track disk;                 ///< nodes: what is safe on disk from here on; look DiskLook
   Track marks;                ///< look MarkLook
   Track news;                 ///< those of them that a calm picture has
   std::array<Track, state_rows> states;  ///< nodes, by StateRow: ref into Scene::state_bars
+  std::vector<Track> bands;              ///< clients: ref into Scene::bands
 };
 
 /// Who is inside one lock.
@@ -84,6 +88,7 @@ struct Strip {
   Resource lock{};
   Track alone;     ///< one client is inside: ref into Story::holds
   Track overlaps;  ///< several are: ref into Story::overlaps; danger: more than may be
+  Track orphans;   ///< nobody is, but a key keeps others out: ref is the process id of its owner
   /// Somewhere more are inside than may be.
   bool is_broken() const {
     return std::any_of(overlaps.items().begin(), overlaps.items().end(),
@@ -111,6 +116,14 @@ struct Arrow {
   std::optional<std::int64_t> resent{};  ///< when the transmission left that was not lost
 };
 
+/// Consecutive attempts or renewals of one client that change nothing.
+struct Band {
+  enum class Kind : std::uint8_t { refused, failed, renewed };  ///< failed: some request got no result
+  Kind kind{};
+  std::vector<std::uint32_t> attempts{};  ///< the fact of each one's first request
+};
+inline constexpr std::uint32_t no_band = UINT32_MAX;
+
 /// The requests of one round to several servers.
 struct Round {
   std::int64_t begin = 0, end = 0;  ///< first request, last answer
@@ -135,6 +148,7 @@ struct Folding {
   std::vector<std::size_t> strips;      ///< those that are shown
   std::map<std::size_t, std::size_t> pairs;  ///< of a lane that stands for two: the other one
   bool has_network = true;              ///< something befell it
+  std::map<std::size_t, std::size_t> shown_as{};  ///< of a hidden lane: the one that stands for it
 };
 
 /// In `Scene::lane_of`: a process without a lane.
@@ -179,6 +193,10 @@ class Scene {
   bool shows_tokens = false;                              ///< a store checks fencing tokens
   std::map<std::uint32_t, std::uint64_t> highest_tokens;  ///< by the fact of a rejected write: what the store had seen
 
+  std::vector<Band> bands;
+  std::vector<std::uint32_t> band_of;  ///< by message number: index into `bands`, or no_band
+
+  std::uint32_t band_with(MessageId message) const { return message.value < band_of.size() ? band_of[message.value] : no_band; }
   const Lane* lane(ProcessId process) const;
   Axis axis(Scale scale) const;
   /// The arrows that may touch [from, to): all indexes of the pair, and perhaps a few more.

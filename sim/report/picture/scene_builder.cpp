@@ -181,6 +181,7 @@ void SceneBuilder::build() {
   add_arrows();
   add_rounds();
   if (!scene_.is_real) add_doubts();
+  if (!scene_.is_real) add_orphans();
   add_flags();
   find_last_act();
 }

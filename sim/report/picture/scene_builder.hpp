@@ -26,6 +26,7 @@ class SceneBuilder {
   void add_mark(std::size_t index, MarkLook look);
   // what of many messages matters: scene_messages.cpp
   void weigh_messages();
+  void add_bands();  // scene_bands.cpp
   void fold_tries();
   void fold_wire_tries();
   void find_beats();
@@ -40,6 +41,7 @@ class SceneBuilder {
   void add_disk_marks();
   void find_owners();
   void add_doubts();
+  void add_orphans();  // scene_orphans.cpp
   std::int64_t last_of(const exports::KeyLease& key) const;
   std::vector<ProcessId> servers_in_order() const;
   void add_states();  // scene_states.cpp

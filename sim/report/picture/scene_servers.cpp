@@ -157,9 +157,10 @@ void SceneBuilder::add_doubts() {
     const std::int64_t first = hold.granted->ns(), last = std::min(hold.believed_until, story_.end).ns();
     int have = 0;
     std::int64_t since = first;
-    const auto add = [&](std::int64_t from, std::int64_t to) {
+    const auto add = [&](std::int64_t from, std::int64_t to, bool survives) {
       if (from >= to) return;
       Item item;
+      item.look = static_cast<std::uint8_t>(survives ? DoubtLook::unavailable : DoubtLook::lost);
       item.begin = from;
       item.end = to;
       item.ref = narrow(h);
@@ -171,10 +172,18 @@ void SceneBuilder::add_doubts() {
       const bool was_enough = have >= needed;
       have += change.by;
       const bool is_enough = have >= needed;
-      if (!was_enough && is_enough) add(std::max(since, first), std::min(change.at, last));
+      if (!was_enough && is_enough) add(std::max(since, first), std::min(change.at, last), true);
       if (was_enough && !is_enough) since = change.at;
     }
-    if (have < needed) add(std::max(since, first), last);
+    // A replica's copy is worth nothing once another client has the lock.
+    const auto is_kept = [&](std::size_t k) { return last_of(story_.keys[k]) >= last; };
+    const auto has_rival = [&](const Violation& one) {
+      return one.check == Check::mutual_exclusion && one.resource == hold.resource && first <= one.at.ns() && one.at.ns() < last;
+    };
+    if (have < needed && since < last)
+      add(std::max(since, first), last,
+          std::count_if(keys->second.begin(), keys->second.end(), is_kept) >= needed &&
+              std::none_of(violations_.begin(), violations_.end(), has_rival));
   }
 }
 

@@ -101,7 +101,6 @@ class StillPainter {
     }
     if (!is_slide()) {
       if (recording_.headline) tell(short_text_of(recording_.run.violations[*recording_.headline]), look_.ink, left);
-      if (!recording_.reason.empty()) tell("How: " + recording_.short_reason + ".", look_.ink, left);
     }
     if (!summary.empty() && (!recording_.verdict.passed() || !is_slide())) tell(summary, look_.ink, left);
     if (summary.empty() && is_slide()) tell_root_cause(left);
@@ -120,16 +119,18 @@ class StillPainter {
   /// `height`: how much room there is; 0: as much as they like.
   Signs paint_lanes(float height) {
     TimelineInput input{.recording = recording_,
-                        .axis = excerpt_.axis,
+                        .axis = options_.axis != nullptr ? *options_.axis : excerpt_.axis,
                         .look = look_,
                         .metrics = metrics_,
                         .width = format_.width - 2 * inset(),
                         .height = 1000,
                         .from_afar = is_slide(),
                         .overview = false,
-                        .folding = &excerpt_.folding,
-                        .every_message = false};
-    input.view.fit_all(excerpt_.axis);
+                        .folding = options_.axis != nullptr ? &recording_.folding : &excerpt_.folding,
+                        .every_message = options_.axis != nullptr,
+                        .cause = options_.cause};
+    input.view = options_.view;
+    if (options_.axis == nullptr) input.view.fit_all(excerpt_.axis);
     const Layout layout = lay_out(input);
     // Few lanes are higher, so that messages are less steep.
     input.height =
@@ -141,7 +142,21 @@ class StillPainter {
     return picture.signs;
   }
 
+  void paint_caption(const CauseSteps& cause) {
+    if (cause.steps.empty()) return;
+    const Face face = format_.height > 0 ? Face::small : Face::text;
+    if (!cause.reason.empty()) write(cause.reason, Face::strong, look_.ink, margin());
+    for (std::size_t i = 0; i < cause.steps.size(); ++i) {
+      y_ += em(0.08F);
+      paint_step_number(sheet_, look_, metrics_, {margin() + em(0.55F), y_ + metrics_.height(face) * 0.52F}, i + 1, cause.steps[i]);
+      write(cause.steps[i].brief + '.', face, look_.ink, margin() + em(1.5F));
+    }
+    if (!cause.remark.empty()) write(cause.remark, Face::small, look_.quiet, margin());
+    y_ += em(0.7F);
+  }
+
   void paint_foot(const Signs& signs) {
+    if (!is_slide()) paint_caption(options_.cause != nullptr ? *options_.cause : recording_.steps);
     paint_legend(signs);
     for (const std::string& step : options_.steps) write(step, Face::small, look_.ink, margin());
     if ((options_.has_heading && !is_slide()) || !excerpt_.left_out.empty()) paint_notes();
@@ -187,7 +202,8 @@ class StillPainter {
                                           title_of_lock(scenario.algorithm));
     if (recording_.run.is_real && recording_.story.keys.empty() && !words.empty())
       words += ", whose lock records were not observed";
-    for (const std::string& phrase : excerpt_.left_out) words += (words.empty() ? "" : " \u00b7 ") + phrase;
+    for (const std::string& phrase : excerpt_.left_out)
+      if (options_.axis == nullptr) words += (words.empty() ? "" : " \u00b7 ") + phrase;
     write(words, Face::small, look_.quiet, margin());
   }
 

@@ -8,6 +8,7 @@
 #include "sim/report/picture/occasion.hpp"
 #include "sim/report/picture/recording.hpp"
 #include "sim/report/picture/sheet.hpp"
+#include "sim/report/picture/timeline.hpp"
 
 namespace lockstep::picture {
 
@@ -15,6 +16,9 @@ struct StillOptions {
   Occasion occasion = Occasion::page;
   bool has_heading = true;  ///< a page that has one of its own needs none
   std::vector<std::string> steps = {};  ///< lines below the legend
+  const CauseSteps* cause = nullptr;    ///< in place of the recording's own
+  const Axis* axis = nullptr;           ///< with `view`: the part to show, in place of the one that matters most
+  View view{};
 };
 
 /// The size of a picture in pixels.

@@ -49,8 +49,13 @@ struct TimelineInput {
   std::optional<std::size_t> first_difference;  ///< the fact at which this run leaves the ghost's
   const Folding* folding = nullptr;
   bool messages = true;  ///< false: no arrows at all
-  bool every_message = true;  ///< that fits; false: without `details`, only those that matter
+  bool every_message = true;  ///< that fits and is in no band; false: without `details`, only those that matter
+  const CauseSteps* cause = nullptr;  ///< to number in place of the recording's own
 
+  /// None from afar, where callouts tell the faults and their consequence.
+  std::span<const CauseStep> steps() const;
+  /// The process's own lane, or the one that stands for it; nothing if it is left out.
+  std::optional<std::size_t> lane_showing(ProcessId process) const;
   /// So many of a lane's lines of bars are shown.
   std::size_t rows_of(const Lane& lane) const;
   /// Of those, the service's own come first, and then so many of keys.
@@ -64,11 +69,11 @@ inline constexpr std::size_t strips_max = 4;
 
 /// Where something can be pointed at.
 struct Hit {
-  enum class Target : std::uint8_t { fact, lane, flag, strip, fault, undrawn };  ///< undrawn: unused
+  enum class Target : std::uint8_t { fact, lane, flag, strip, fault, undrawn, step, band };  ///< undrawn: unused
   Area area;
   Target kind{};
   std::uint32_t fact = 0;   ///< what a click selects; lane: unused
-  std::uint32_t index = 0;  ///< lane; flag: the violation; fault: into Scene::fault_words
+  std::uint32_t index = 0;  ///< lane; flag: the violation; fault: into Scene::fault_words; step, from 0; into Scene::bands
 };
 
 /// Where a lane came to lie, in pixels.
@@ -112,6 +117,11 @@ struct TimelinePicture {
 };
 
 TimelinePicture paint_timeline(const TimelineInput& input);
+
+/// For a list of the steps beside or below the picture.
+Colour colour_of_step(const Look& look, const CauseStep& step);
+void paint_step_number(Sheet& sheet, const Look& look, const FontMetrics& metrics, Point middle, std::size_t number,
+                       const CauseStep& step);
 
 /// The topmost thing at `p`, or the nearest mark within a few pixels; nullptr: nothing there.
 const Hit* hit_at(const TimelinePicture& picture, Point p, float reach);

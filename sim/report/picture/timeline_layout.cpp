@@ -6,9 +6,6 @@
 namespace lockstep::picture {
 namespace {
 
-/// How much taller than wanted lanes become where there is room to spare.
-constexpr float scale_max = 1.7F;
-
 /// Wanted heights in em.
 struct Wish {
   float row, rest;
@@ -26,7 +23,29 @@ Wish wish_of(Role role, bool from_afar) {
   return {};
 }
 
+/// In em, for the labels of steps, reads and writes.
+float room_for_labels(const TimelineInput& input, std::size_t lane) {
+  const std::span<const CauseStep> steps = input.steps();
+  const auto count = std::count_if(steps.begin(), steps.end(), [&](const CauseStep& one) { return input.lane_showing(one.process) == lane; });
+  const float rows = count == 0 ? 0.0F : count < 3 ? 1.0F : 2.0F;
+  const Role role = input.recording.scene.lanes[lane].role;
+  if (role == Role::store) return input.from_afar ? 0 : 1.2F + rows;
+  return std::max(0.0F, 1.3F * rows - (role == Role::client ? 0.4F : 0));
+}
+
 }  // namespace
+
+std::span<const CauseStep> TimelineInput::steps() const {
+  if (from_afar) return {};
+  return (cause != nullptr ? *cause : recording.steps).steps;
+}
+
+std::optional<std::size_t> TimelineInput::lane_showing(ProcessId process) const {
+  if (recording.scene.lane(process) == nullptr) return std::nullopt;
+  std::size_t lane = recording.scene.lane_of[process.value];
+  if (is_hidden(lane) && folding->shown_as.contains(lane)) lane = folding->shown_as.at(lane);
+  return is_hidden(lane) ? std::nullopt : std::optional(lane);
+}
 
 std::size_t TimelineInput::rows_of(const Lane& lane) const {
   if (lane.role == Role::client) return std::max<std::size_t>(1, lane.beliefs.size());
@@ -100,14 +119,14 @@ Layout lay_out(const TimelineInput& input) {
     if (input.is_hidden(i)) continue;
     const Lane& lane = scene.lanes[i];
     const Wish wish = wish_of(lane.role, input.from_afar);
-    const float tall = (static_cast<float>(input.rows_of(lane)) * wish.row + wish.rest) * em;
+    const float tall = (static_cast<float>(input.rows_of(lane)) * wish.row + wish.rest + room_for_labels(input, i)) * em;
     wanted += tall;
     least += 1.5F * em;
   }
   layout.lanes_wanted = wanted;
   // Room to spare makes lanes taller, so that arrows are less steep; too little makes them flat, then they scroll.
   const float room = layout.lanes.height();
-  const float scale = wanted <= 0 ? 1 : std::clamp(room / wanted, least > 0 ? std::min(1.0F, least / wanted) : 1, scale_max);
+  const float scale = wanted <= 0 ? 1 : std::max(room / wanted, std::min(1.0F, least / wanted));
   layout.lanes_height = wanted * scale;
   const float shift = std::clamp(input.scroll, 0.0F, std::max(0.0F, layout.lanes_height - room));
   float top = layout.lanes.top - shift;
@@ -119,7 +138,7 @@ Layout lay_out(const TimelineInput& input) {
     }
     const Wish wish = wish_of(lane.role, input.from_afar);
     const auto rows = static_cast<float>(input.rows_of(lane));
-    const float tall = (rows * wish.row + wish.rest) * em * scale;
+    const float tall = (rows * wish.row + wish.rest + room_for_labels(input, i)) * em * scale;
     LaneBox box;
     box.top = top;
     box.bottom = top + tall;

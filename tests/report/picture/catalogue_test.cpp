@@ -163,7 +163,7 @@ TEST_CASE("a bar that is too short for its holder's name has it beside", "[pictu
 }
 
 TEST_CASE("a key that a node came back with has its name", "[picture][catalogue]") {
-  CHECK(told("snapshot-brings-back-a-released-lock", "alice's key") == 2);
+  CHECK(told("snapshot-brings-back-a-released-lock", "alice's key") == 4);  // both bars, the lock's strip and a step
 }
 
 TEST_CASE("many overlaps that share their pixels are counted", "[picture][catalogue]") {

@@ -179,7 +179,7 @@ TEST_CASE("titles and names are escaped", "[picture][still]") {
   CHECK(svg.find("Which &lt;mark&gt; says what?") != std::string::npos);
 }
 
-TEST_CASE("the middle of a long series of tries is not drawn, and counted", "[picture][still]") {
+TEST_CASE("a series of refused attempts is one band, and counted", "[picture][still]") {
   samples::Recorder r;
   const ProcessId alice = r.process("alice", Role::client), n1 = r.process("n1", Role::node);
   const Resource file = r.resource("file");
@@ -193,11 +193,11 @@ TEST_CASE("the middle of a long series of tries is not drawn, and counted", "[pi
                    .token = 5,
                    .outcome = Outcome::no});
   const Recording recording = recording_of(r.finish(100s));
-  CHECK(says(draw_still(recording), "95 repeated requests omitted"));
+  CHECK(says(draw_still(recording), "100 attempts, refused"));
   std::size_t requests = 0;
   for (const std::uint32_t arrow : recording.scene.notable)
     requests += recording.story.trips[recording.scene.arrows[arrow].trip].is_reply ? 0u : 1u;
-  CHECK(requests == 5);
+  CHECK(requests == 0);
 }
 
 TEST_CASE("servers to which the same happens share a lane; one that differs has its own", "[picture][still]") {
