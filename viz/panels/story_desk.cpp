@@ -54,19 +54,24 @@ const Inspection* StoryDesk::inspection(const Model& model) {
   return &inspection_;
 }
 
+StoryDesk::CauseText StoryDesk::text_of(const Recording& run, std::size_t violation, const Cause& cause) {
+  const std::vector<Violation>& all = run.run.violations;
+  return {lockstep::describe(run.trace(), cause), std::make_shared<CauseSteps>(steps_of(run.trace(), run.story, all, all[violation], cause))};
+}
+
 const std::vector<Reason>& StoryDesk::reasons(const Model& model, std::size_t violation) {
   const auto& violations = model.recording->run.violations;
   if (violation != explained_ && violation < violations.size()) {
     reasons_ = explain_violation(told(*model.recording), model.recording->causality, violations[violation]);
     const Trace& trace = model.recording->trace();
     const Cause untested = cause_of(trace, model.recording->story, violations[violation]);
-    cause_ = {lockstep::describe(trace, untested), short_text_of(trace, untested)};
+    cause_ = text_of(*model.recording, violation, untested);
     explained_ = violation;
     is_testing_ = true;
     tester_.order([of = model.recording, violation](auto& desk) {
       Cause cause = tested_cause_of(of->scenario, of->run, of->run.violations[violation]);
       if (violation == of->headline) cause = analysis::with_breach_of_script(cause, of->scenario, of->run);
-      desk.publish(CauseText{lockstep::describe(of->trace(), cause), short_text_of(of->trace(), cause)});
+      desk.publish(text_of(*of, violation, cause));
     });
   }
   return reasons_;

@@ -30,7 +30,7 @@ class StoryDesk {
   /// The cause of the violation that `reasons` was last asked about: from the trace alone, until the runs without each
   /// fault have been made.
   const std::string& cause() const { return cause_.exact; }
-  const std::string& short_cause() const { return cause_.rounded; }
+  const std::shared_ptr<const CauseSteps>& steps() const { return cause_.steps; }
 
  private:
   struct Telling {
@@ -55,8 +55,10 @@ class StoryDesk {
   TrueTime inspected_at_{};
   std::vector<Reason> reasons_;
   struct CauseText {
-    std::string exact, rounded;
+    std::string exact;
+    std::shared_ptr<const CauseSteps> steps;
   };
+  static CauseText text_of(const Recording& run, std::size_t violation, const Cause& cause);
   CauseText cause_;
   Latest<CauseText> tester_;
   bool is_testing_ = false;  // until its result is taken

@@ -1,6 +1,8 @@
 // "Why?": the shortest chain of causes that led to a violation, each link a place in the picture.
 #include <fmt/format.h>
 
+#include <cstdlib>
+
 #include "sim/check/words.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
@@ -21,45 +23,57 @@ class WhyPanel final : public Panel {
   }
 
   void pump(Model& model) override {
-    if (model.version == version_) return;
-    version_ = model.version;
-    violation_ = 0;
+    if (std::exchange(selected_, model.selected) != model.selected && model.selected) explain_selection(model);
+    if (!model.explained) return;
+    desk_->pump(model);
+    desk_->reasons(model, *model.explained);
+    if (std::exchange(model.explained_cause, desk_->steps()) != desk_->steps()) model.reveal_cause();
   }
 
   void add_actions(ActionList& list) override {
-    list.add({"why.next",
-              "Explain the next violation",
-              {},
-              "",
-              [this](Model& model, const std::string&) {
-                if (model.has_run() && violation_ + 1 < model.recording->run.violations.size()) ++violation_;
-              },
-              ""});
-    list.add({"why.previous",
-              "Explain the previous violation",
-              {},
-              "",
-              [this](Model&, const std::string&) {
-                if (violation_ > 0) --violation_;
-              },
-              ""});
+    const auto add = [&](const char* name, const char* words, const char* gesture, auto act) {
+      list.add({name, words, {}, gesture,
+                [this, act](Model& model, const std::string& number) {
+                  if (is_visible(model)) act(model, static_cast<std::size_t>(std::strtoul(number.c_str(), nullptr, 10)) - 1);
+                  selected_ = model.selected;
+                },
+                *gesture == 0 ? "" : "NUMBER"});
+    };
+    add("why.next", "Explain the next violation", "", [](Model& m, std::size_t) { explain(m, m.explained_violation() + 1); });
+    add("why.previous", "Explain the previous violation", "", [](Model& m, std::size_t) { explain(m, m.explained_violation() - 1); });
+    add("why.show", "Explain a violation", "click on it", [](Model& m, std::size_t violation) {
+      if (violation >= m.recording->run.violations.size()) return;
+      explain(m, violation);
+      m.set_cursor_to_fact(m.recording->run.violations[violation].fact);
+      m.select(m.cursor.fact);
+      m.notice = plain_words(m, m.recording->run.violations[violation]);
+    });
+    add("why.step", "Go to a step of the cause", "click on its number", [](Model& m, std::size_t index) {
+      if (index >= m.cause().steps.size()) return;
+      const CauseStep& step = m.cause().steps[index];
+      step.fact ? m.set_cursor_to_fact(*step.fact) : m.set_cursor(step.at);
+      m.select(step.fact);
+      if (const double at = m.axis.position(static_cast<double>(step.at.ns())); at < m.view.begin || at > m.view.end)
+        m.view.reveal(m.axis, at);
+      m.notice = fmt::format("{}. {}", index + 1, step.brief);
+    });
   }
 
   void draw(const Model& model, Ui& ui) override {
     const auto& violations = model.recording->run.violations;
-    if (violation_ >= violations.size()) return;
-    const Violation& violation = violations[violation_];
+    const std::size_t shown = model.explained_violation();
+    const Violation& violation = violations[shown];
     ui.words(fmt::format("\u25B2 {}", plain_words(model, violation)), Face::text, ui.look.danger_text);
     if (violations.size() > 1) {
-      if (button(ui, "why/previous", "\u2190", violation_ > 0)) ui.ask("why.previous");
+      if (button(ui, "why/previous", "\u2190", shown > 0)) ui.ask("why.previous");
       ImGui::SameLine();
-      if (button(ui, "why/next", "\u2192", violation_ + 1 < violations.size())) ui.ask("why.next");
+      if (button(ui, "why/next", "\u2192", shown + 1 < violations.size())) ui.ask("why.next");
       ImGui::SameLine();
-      ui.quiet(fmt::format("{} of {}", violation_ + 1, violations.size()));
+      ui.quiet(fmt::format("{} of {}", shown + 1, violations.size()));
     }
     ImGui::Dummy({1, ui.em(0.2F)});
-    const std::vector<Reason>& reasons = desk_->reasons(model, violation_);
-    ui.words("Cause: " + (model.shows_details ? desk_->cause() : desk_->short_cause()) + ".");
+    const std::vector<Reason>& reasons = desk_->reasons(model, shown);
+    ui.words(model.shows_details ? "Cause: " + desk_->cause() + "." : desk_->steps()->reason);
     ui.mark("why/cause");
     for (std::size_t i = 0; i < reasons.size(); ++i) {
       const Reason& reason = reasons[i];
@@ -77,9 +91,25 @@ class WhyPanel final : public Panel {
   }
 
  private:
+  /// A real run has too few facts for a cause.
+  static void explain(Model& model, std::size_t violation) {
+    if (violation >= model.recording->run.violations.size() || model.is_read_only()) return;
+    model.explained = violation == model.recording->headline ? std::nullopt : std::optional(violation);
+    model.explained_cause = nullptr;
+    if (!model.explained) model.reveal_cause();
+  }
+
+  /// An event that completes a violation, unless it is a step of the one that is explained.
+  static void explain_selection(Model& model) {
+    const std::vector<Violation>& all = model.recording->run.violations;
+    const std::vector<CauseStep>& steps = model.cause().steps;
+    const auto is_selected = [&model](const auto& one) { return one.fact == model.selected; };
+    if (std::none_of(steps.begin(), steps.end(), is_selected))
+      explain(model, static_cast<std::size_t>(std::find_if(all.begin(), all.end(), is_selected) - all.begin()));
+  }
+
   StoryDeskPtr desk_;
-  std::uint64_t version_ = 0;
-  std::size_t violation_ = 0;
+  std::optional<std::size_t> selected_;
 };
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "viz/shell/cause_list.hpp"
 #include "viz/shell/column.hpp"
 #include "viz/shell/confirmation.hpp"
 #include "viz/shell/controls.hpp"
@@ -233,7 +234,7 @@ void App::draw_timeline_and_panels(Ui& ui, Area middle) {
     const float wide = std::clamp(width * side_part_, ui.em(model.is_scheduling() ? 23 : 19), width * 0.6F);
     const Area side{width - wide, middle.top, width, middle.bottom};
     middle.right = side.left - gap;
-    draw_tabs(ui, Dock::side, side);
+    draw_tabs(ui, Dock::side, draw_cause_list(model, ui, side));
     splitter(ui, "splitter/side", {middle.right, side.top, side.left, side.bottom}, true, side_part_, width);
   }
   const bool has_below = model.shows_panels && !model.is_scheduling() && !tabs_at(Dock::below, is_narrow).empty();

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "sim/analysis/index/wording.hpp"
+#include "sim/report/picture/excerpt.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/lab/background.hpp"
 #include "viz/story/doubts.hpp"
@@ -113,7 +114,7 @@ void Model::compare(std::vector<RecordingPtr> runs) {
 void Model::stand_on(RecordingPtr part) {
   recording = std::move(part);
   previous = nullptr;
-  ++version;
+  take_new_version();
   rebuild_axis();
   view.fit_all(axis);
   range.reset();
@@ -153,6 +154,26 @@ void Model::keep_draft(const std::string& line) {
   earlier_drafts.push_back(line);
 }
 
+void Model::take_new_version() {
+  ++version;
+  explained.reset();
+  explained_cause = nullptr;
+}
+
+View Model::span_of_cause() const {
+  const TimeSpan span = span_of(cause(), recording->run.violations[explained_violation()]);
+  return {axis.position(static_cast<double>(span.begin.ns())), axis.position(static_cast<double>(span.end.ns()))};
+}
+
+void Model::reveal_cause() {
+  if (const View span = span_of_cause(); span.begin < view.begin || span.end > view.end) view.fit(axis, span.begin, span.end);
+}
+
+StillOptions Model::figure() const {
+  if (!explained && view.length() > fitted_.length() * 0.95) return {};
+  return {.cause = &cause(), .axis = &axis, .view = {std::max(view.begin, axis.first() - view.length() / 50), std::min(view.end, axis.last())}};
+}
+
 void Model::fit_activity() {
   is_fit_due_ = false;
   std::int64_t last = recording->scene.last_act;
@@ -165,9 +186,18 @@ void Model::fit_activity() {
     for (std::size_t i = 0; i < std::min(faults.size(), begins.size()); ++i)
       if (begins[i] != TrueTime::max())
         last = std::max(last, (begins[i] + faults[i].lasts.value_or(Distribution()).base()).ns());
+    // So is the end of the first lease, which a pause has to outlast, unless the work would become too small.
+    if (const auto& holds = recording->story.holds; !holds.empty() && holds.front().valid_until.ns() / 4 < last)
+      last = std::max(last, holds.front().valid_until.ns());
     last = std::min(last + last / 5, recording->scene.end);
   }
   view.fit_story(axis, axis.position(static_cast<double>(last)));
+  if (screen == Screen::run && !cause().steps.empty()) {
+    // In a long run, the steps would all stand on one spot.
+    const View span = span_of_cause();
+    if (span.length() > 0 && span.length() < view.length() / (is_editing ? 12 : 4)) view.fit(axis, span.begin, span.end);
+    view.end = std::max(view.end, span.end + view.length() / 50);
+  }
   fitted_ = view;
 }
 
@@ -192,7 +222,7 @@ void Model::show(RecordingPtr next) {
   if (real.recording != nullptr && real.recording->scenario.file != recording->scenario.file) real = {};
   status = Status::showing;
   problems.clear();
-  ++version;
+  take_new_version();
   scale = best_scale(*recording);
   rebuild_axis();
   fit_activity();
@@ -234,7 +264,7 @@ void Model::replace(RecordingPtr next, bool continues_drag) {
       if (recording->trace().name_of(shown.process) == before->trace().name_of(*chosen)) lane = shown.process;
   status = Status::showing;
   problems.clear();
-  ++version;
+  take_new_version();
   rebuild_axis();
   if (was_all) {
     view.fit_all(axis);
@@ -328,6 +358,7 @@ void Model::show_failure() {
   const Violation& first = recording->run.violations.front();
   set_cursor(first.at);
   fit_activity();
+  if (!cause().steps.empty()) return;  // they are in view
   const double begin = axis.position(static_cast<double>(first.at.ns()));
   const double length = axis.position(static_cast<double>((first.at + first.lasted).ns())) - begin;
   if (length <= 0 || length > view.length() / 10) return;
@@ -340,12 +371,13 @@ void Model::fail(std::string text) {
   status = Status::failed;
   problems = std::move(text);
   is_playing = false;
-  ++version;
+  take_new_version();
 }
 
 void Model::set_scale(Scale next) {
   if (!recording) return;
-  const double begin = axis.time(view.begin), end = axis.time(view.end);
+  // Beyond the run's ends, a margin on one scale may be an age on another.
+  const double begin = axis.time(std::max(view.begin, axis.first())), end = axis.time(std::min(view.end, axis.last()));
   const bool was_all = view.begin <= axis.first() && view.end >= axis.last();
   scale = next;
   rebuild_axis();

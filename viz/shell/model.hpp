@@ -13,6 +13,7 @@
 #include "sim/report/picture/axis.hpp"
 #include "sim/report/picture/look.hpp"
 #include "sim/report/picture/recording.hpp"
+#include "sim/report/picture/still.hpp"
 #include "sim/report/picture/timeline.hpp"
 #include "sim/report/picture/view.hpp"
 #include "viz/document/document.hpp"
@@ -38,7 +39,7 @@ struct Bookmark {
 
 /// What is asked of whoever may touch files and windows; done after the frame.
 struct Wish {
-  enum class Action : std::uint8_t { open, open_document, save_png, save_svg, write, answer, list_lessons, quit, list_folder, open_course, open_next, open_previous };
+  enum class Action : std::uint8_t { open, open_document, save_png, save_svg, save_figure, write, answer, list_lessons, quit, list_folder, open_course, open_next, open_previous };
   Action kind{};
   std::string argument{};  ///< a path; answer: its name
   WriteRequest request{};  ///< write
@@ -104,6 +105,8 @@ struct Model {
   float scroll = 0;  ///< of the lanes, in em
   Cursor cursor;
   std::optional<std::size_t> selected;         ///< a fact
+  std::optional<std::size_t> explained;        ///< a violation; nothing: the headline's
+  std::shared_ptr<const CauseSteps> explained_cause;  ///< of that; null until it is known
   std::optional<ProcessId> lane;               ///< stepping stays on it
   std::optional<TimelineInput::Range> range;                  ///< a stretch that was marked, for its statistics
   std::shared_ptr<const Relations> relations;  ///< to the selected fact, when shown
@@ -242,6 +245,14 @@ struct Model {
   /// Forward by `seconds` of the reader's time.
   void advance(double seconds);
 
+  /// Needs: the run has a violation.
+  std::size_t explained_violation() const { return explained.value_or(recording->headline.value_or(0)); }
+  const CauseSteps& cause() const { return explained_cause ? *explained_cause : recording->steps; }
+  /// Moves the view, if it does not show all of that cause.
+  void reveal_cause();
+  /// The part of the run that the user has zoomed into, if any, with that cause.
+  StillOptions figure() const;
+
   bool has_run() const { return recording != nullptr && recording->fact_count() > 0; }
   const Trace& trace() const { return recording->trace(); }
   bool is_scheduling() const { return steps_by_hand && has_run() && !is_read_only() && !shows_start(); }
@@ -267,6 +278,8 @@ struct Model {
   void rebuild_axis();
   void stand_on(RecordingPtr part);
   void fit_activity();
+  View span_of_cause() const;
+  void take_new_version();
   void rewind();
 
   std::set<Pane> panes_{Pane::timeline}, panes_by_hand_{Pane::stage, Pane::timeline, Pane::code};

@@ -105,14 +105,14 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
                          packed(ui.look.danger));
   text(Face::text, left + ui.em(1.4F), y, cut_to(ui.metrics, Face::text, words, wide - ui.em(1.4F)),
        data_suffered ? ui.look.danger_text : ui.look.ink);
-  const std::string& reason = model.shows_details ? model.recording->reason : model.recording->short_reason;
+  const std::string& reason = model.recording->steps.reason;
   text(Face::text, left + ui.em(1.4F), y + ui.em(1.35F),
-       cut_to(ui.metrics, Face::text, reason.empty() ? scenario.question : "How: " + reason + ".", wide - ui.em(1.4F)),
+       cut_to(ui.metrics, Face::text, reason.empty() ? scenario.question : reason, wide - ui.em(1.4F)),
        reason.empty() ? ui.look.quiet : ui.look.ink);
   ImGui::SetCursorScreenPos({left, y});
   if (invisible_button(ui, "headline", words, {wide, ui.em(2.6F)}))
-    ui.ask("select.fact", std::to_string(told.fact));
-  explain_item(ui, plain_words(model, told) + (reason.empty() ? "" : "\nHow: " + reason + ".") + warnings);
+    ui.ask("why.show", std::to_string(*model.recording->headline + 1));
+  explain_item(ui, plain_words(model, told) + (reason.empty() ? "" : '\n' + reason) + warnings);
 }
 
 void draw_notice_on_stage(const Model& model, Ui& ui, const Area& stage) {

@@ -150,6 +150,7 @@ void draw_other_forms(Model& model, Ui& ui) {
   if (model.screen != Screen::run) return;
   beside(ui, "The timeline as SVG");
   offer("lab/save-svg", "The timeline as SVG", "A figure for a slide or a paper (Ctrl+Shift+E)", "export.svg");
+  offer("lab/save-png", "The timeline as PNG", "The same figure in pixels", "figure.png");
 }
 
 void draw_file_choices(Model& model, Ui& ui) {

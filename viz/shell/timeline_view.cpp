@@ -33,7 +33,8 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
                             .relations = model.relations.get(),
                             .matches = model.matches.get(),
                             .folding = model.shown_folding(),
-                            .messages = model.shows_messages};
+                            .messages = model.shows_messages,
+                            .cause = &model.cause()};
   // By hand nothing is selected or filtered, so these tell when to paint again.
   std::optional<PaintedFor> now;
   if (model.steps_by_hand && model.hides_end() && !ImGui::IsAnyMouseDown())
@@ -106,7 +107,7 @@ void TimelineView::take_pointer(const Model& model, Ui& ui) {
   if (ImGui::IsItemActivated()) {
     has_moved_ = false;
     drag_ = Drag::pan;
-    if (layout.ruler.contains(at)) drag_ = Drag::cursor;
+    if (layout.ruler.contains(at) && (under == nullptr || under->kind != Hit::Target::flag)) drag_ = Drag::cursor;
     if (io.KeyShift && layout.plot.contains(at)) {
       drag_ = Drag::range;
       range_from_ = part;
@@ -155,6 +156,10 @@ void TimelineView::take_pointer(const Model& model, Ui& ui) {
         }
         const bool is_chosen = model.lane && *model.lane == process;
         ui.ask("select.lane", is_chosen ? "" : std::string(model.trace().name_of(process)));
+      } else if (under->kind == Hit::Target::step && !model.steps_by_hand) {
+        ui.ask("why.step", std::to_string(under->index + 1));
+      } else if (under->kind == Hit::Target::flag && !model.steps_by_hand) {
+        ui.ask("why.show", std::to_string(under->index + 1));
       } else if (under->kind != Hit::Target::strip) {
         ui.ask("select.fact", std::to_string(under->fact));
       }
@@ -211,6 +216,7 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
   switch (hit.kind) {
     case Hit::Target::flag:
       ui.words(plain_words(model, recording.run.violations[hit.index]), Face::text, ui.look.danger_text);
+      if (!model.steps_by_hand) ui.quiet("click to see why");
       break;
     case Hit::Target::lane: {
       const Lane& lane = recording.scene.lanes[hit.index];
@@ -228,6 +234,14 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
       ui.words(fmt::format("The holders of \"{}\"",
                            model.trace().name_of(recording.scene.strips[hit.index].lock)));
       ui.quiet("hatched: too many holders");
+      break;
+    case Hit::Target::step:
+      ui.words(model.cause().steps[hit.index].brief);
+      break;
+    case Hit::Target::band:
+      ui.words(fmt::format("{} {}", recording.scene.bands[hit.index].attempts.size(),
+                           recording.scene.bands[hit.index].kind == Band::Kind::renewed ? "renewals" : "attempts without success"));
+      if (!model.steps_by_hand) ui.quiet("click or zoom in to see their messages");
       break;
     case Hit::Target::undrawn:
       break;

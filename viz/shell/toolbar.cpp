@@ -182,6 +182,7 @@ class Toolbar {
   Tools file_tools() const {
     return {{"Save as", "save-as", "scenario.save-as", "Under another name, or as a view or a web page", can_edit()},
             {"Timeline as SVG", "save-svg", "export.svg", "Ctrl+Shift+E", shows_run()},
+            {"Timeline as PNG", "save-png", "figure.png", "", shows_run()},
             {"Recent work", "recent", "recent.open", "Your drafts and recent files", model_.has_recent_work()},
             {"Undo all edits", "reset", "lab.reset", "Return to the original scenario", can_edit() && model_.can_undo}};
   }

@@ -128,7 +128,7 @@ void Painter::paint_arrow(const Arrow& arrow, double seen, bool has_label) {
   // Halfway along the arrow, it would seem that the process of that lane sent it again.
   const bool is_at_sender = arrow.resent && !is_lost && !in_.details;
   const auto says_it = [&](const Written& label) {
-    return label.words == words && std::fabs(label.at.x - start.x - (is_at_sender ? 0 : dx / 2)) < em(8);
+    return label.words == words && std::fabs(label.at.x - start.x - (is_at_sender ? 0 : dx / 2)) < em(8) + label.box.width();
   };
   if (words.empty() || (trip.round != 0 && std::any_of(later_.begin(), later_.end(), says_it))) return;
   const float wide = width(Face::small, words), high = in_.metrics.height(Face::small);

@@ -8,6 +8,7 @@
 namespace lockstep::picture {
 
 void SceneBuilder::add_orphans() {
+  constexpr std::int64_t node_timeout_max = 100'000'000;  // for which an acquire may await a minority of nodes
   struct Edge {
     std::int64_t at;
     int by;
@@ -54,7 +55,8 @@ void SceneBuilder::add_orphans() {
       if (owner == open.ref) continue;
       open.end = edge.at;
       // Every key is there a little before its grant, and a little after its release.
-      if (open.ref != 0 && open.end - open.begin > slow_flights * scene_.typical_flight) strip.orphans.add(open);
+      const std::int64_t usual = slow_flights * scene_.typical_flight + (holders > 0 ? node_timeout_max : 0);
+      if (open.ref != 0 && open.end - open.begin > usual) strip.orphans.add(open);
       open = {.begin = edge.at, .ref = owner};
     }
   }

@@ -27,7 +27,7 @@ Wish wish_of(Role role, bool from_afar) {
 float room_for_labels(const TimelineInput& input, std::size_t lane) {
   const std::span<const CauseStep> steps = input.steps();
   const auto count = std::count_if(steps.begin(), steps.end(), [&](const CauseStep& one) { return input.lane_showing(one.process) == lane; });
-  const float rows = count == 0 ? 0.0F : count < 3 ? 1.0F : 2.0F;
+  const float rows = static_cast<float>(std::min<std::ptrdiff_t>(count, 2));
   const Role role = input.recording.scene.lanes[lane].role;
   if (role == Role::store) return input.from_afar ? 0 : 1.2F + rows;
   return std::max(0.0F, 1.3F * rows - (role == Role::client ? 0.4F : 0));
