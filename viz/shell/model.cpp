@@ -195,7 +195,8 @@ void Model::fit_activity() {
   if (screen == Screen::run && !cause().steps.empty()) {
     // In a long run, the steps would all stand on one spot.
     const View span = span_of_cause();
-    if (span.length() > 0 && span.length() < view.length() / (is_editing ? 12 : 4)) view.fit(axis, span.begin, span.end);
+    if (span.length() > 0 && span.length() < view.length() / (is_editing ? 12 : 8))
+      view.fit(axis, std::max(axis.first(), span.begin - span.length() / 4), span.end + span.length() / 4);
     view.end = std::max(view.end, span.end + view.length() / 50);
   }
   fitted_ = view;
@@ -376,8 +377,7 @@ void Model::fail(std::string text) {
 
 void Model::set_scale(Scale next) {
   if (!recording) return;
-  // Beyond the run's ends, a margin on one scale may be an age on another.
-  const double begin = axis.time(std::max(view.begin, axis.first())), end = axis.time(std::min(view.end, axis.last()));
+  const double begin = axis.time(view.begin), end = axis.time(view.end);
   const bool was_all = view.begin <= axis.first() && view.end >= axis.last();
   scale = next;
   rebuild_axis();
