@@ -259,6 +259,7 @@ bool expects_outage(const Expectations& expect, const std::set<std::string>& cli
   return is_declared(expect, CaveatKind::outage) || is_declared(expect, CaveatKind::no_grant) ||
          std::count(expect.sometimes.begin(), expect.sometimes.end(), Check::stuck_lock) > 0 ||
          std::count(expect.sometimes.begin(), expect.sometimes.end(), Check::deadlock) > 0 ||
+         std::count(expect.sometimes.begin(), expect.sometimes.end(), Check::never_ran) > 0 ||
          std::all_of(clients.begin(), clients.end(), is_named);
 }
 

@@ -94,8 +94,7 @@ std::optional<FinalOutage> overdue_holder(const Scenario& scenario, const Run& r
 
 /// Clients that have had a lock, and then tried in vain for most of the run. That part of the run has tested nothing of
 /// them, whatever the reason, and even if it is within the bounds.
-std::optional<FinalOutage> excluded_clients(const Scenario& scenario, const Run& run) {
-  if (scenario.jobs) return std::nullopt;  // one worker may win every job
+std::optional<FinalOutage> excluded_clients(const Run& run) {
   const TrueTime end = run.trace.end();
   std::map<std::pair<Resource, ProcessId>, std::optional<TimeSpan>> attempts;  // since the client's last grant
   Duration usual{0};  // the longest critical section, or wait that ended with a grant
@@ -112,12 +111,34 @@ std::optional<FinalOutage> excluded_clients(const Scenario& scenario, const Run&
     if (!span || span->length() <= std::max(end.since_zero() / 2, 4 * usual)) continue;
     outage.clients.emplace(run.trace.name_of(key.second));
     if (outage.text.empty())
-      outage.text = fmt::format("{} could not acquire {} in the last {} of the run", run.trace.name_of(key.second),
-                                quoted(run.trace, key.first), words_of(end - span->begin));
+      outage.text =
+          fmt::format("client {} could not acquire {} in the last {} of the run", run.trace.name_of(key.second),
+                      quoted(run.trace, key.first), words_of(end - span->begin));
   }
-  if (outage.clients.size() > 1)
-    outage.text += fmt::format(", and {} more for over half of it", outage.clients.size() - 1);
+  if (outage.clients.size() > 1) outage.text += fmt::format(" ({} clients were shut out)", outage.clients.size());
   return outage.clients.empty() ? std::nullopt : std::optional(outage);
+}
+
+/// Each job may have a lock of its own, and then no single lock is stuck for long.
+std::optional<FinalOutage> missed_jobs(const Run& run) {
+  const std::span<const Holding> holds = run.history.beliefs();
+  if (holds.empty()) return std::nullopt;
+  const TrueTime since = holds.back().end, end = run.trace.end();
+  const auto missed = std::count_if(run.violations.begin(), run.violations.end(), [since](const Violation& one) {
+    return one.check == Check::never_ran && one.at > since;
+  });
+  if (missed < 2 || end - since <= std::min(run.bounds.stuck_lock, end.since_zero() / 2)) return std::nullopt;
+  FinalOutage outage{.text = fmt::format("no worker acquired a lock in the last {} of the run", words_of(end - since))};
+  for (const Acquisition& one : run.history.acquisitions()) outage.clients.emplace(run.trace.name_of(one.client));
+  return outage;
+}
+
+/// A run that ends well into an outage has not shown the recovery, unless its faults recur.
+bool ends_before_recovery(const StuckLock& stuck, const Scenario& scenario, const Run& run) {
+  const auto recurs = [](const FaultSpec& fault) { return fault.rate || fault.every; };
+  return has_endless_work(scenario) && !scenario.jobs &&
+         std::none_of(scenario.faults.begin(), scenario.faults.end(), recurs) &&
+         stuck.refused_until - stuck.begin > run.trace.end().since_zero() / 4;
 }
 
 std::optional<FinalOutage> blocked_lock(const Scenario& scenario, const Run& run, std::uint64_t events_max) {
@@ -137,6 +158,8 @@ std::optional<FinalOutage> blocked_lock(const Scenario& scenario, const Run& run
   longer.duration = duration_to_tell(unended, bound, scenario.duration);
   if (const StuckLock* stuck = stuck_in_longer_run(unended, longer, run, events_max))
     return outage_of(*stuck, run, longer.duration);
+  for (const StuckLock& stuck : unended)
+    if (ends_before_recovery(stuck, scenario, run)) return outage_of(stuck, run, 0s);
   return std::nullopt;
 }
 
@@ -144,7 +167,8 @@ std::optional<FinalOutage> blocked_lock(const Scenario& scenario, const Run& run
 
 std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run, std::uint64_t events_max) {
   if (std::optional<FinalOutage> outage = blocked_lock(scenario, run, events_max)) return outage;
-  return has_endless_work(scenario) ? excluded_clients(scenario, run) : std::nullopt;
+  if (scenario.jobs) return missed_jobs(run);  // one worker may win every job
+  return has_endless_work(scenario) ? excluded_clients(run) : std::nullopt;
 }
 
 }  // namespace lockstep::analysis

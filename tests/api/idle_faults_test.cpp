@@ -82,7 +82,14 @@ TEST_CASE("deleting an idle fault changes nothing for the clients, and the advis
           one.check == Check::stuck_lock && one.at + 1s < whole.trace.end() && one.at + one.lasted >= whole.trace.end();
     const std::span<const Holding> holds = whole.history.beliefs();
     const bool has_holder = !holds.empty() && holds.back().end == whole.trace.end();
-    if (!has_holder) CHECK(outage.has_value() == is_stuck_at_end);
+    if (has_holder) continue;
+    if (is_stuck_at_end) CHECK(outage.has_value());
+    // Otherwise it names clients that were shut out, at least for the last quarter of the run.
+    if (is_stuck_at_end || !outage) continue;
+    CHECK((outage->duration_needed == 0s && !outage->clients.empty()));
+    for (const Holding& hold : holds)
+      if (hold.begin.ns() > whole.trace.end().ns() / 4 * 3)
+        CHECK_FALSE(outage->clients.contains(std::string(whole.trace.name_of(hold.client))));
   }
   CHECK(idle >= 20);
   CHECK(too_short >= 5);

@@ -40,8 +40,10 @@ has_caveat outage 'no client could acquire' --with "$outage;/duration=2min;/algo
 has_caveat outage '[1-9] of the first 30 runs' --runs 40 --with "$outage;/faults/0/probability=0.3"
 status 1 "$lockstep" sweep busy.json --strict --with "$outage" --with '/expect/caveats=["still_waiting"]'
 
-# Within the bounds, but for most of the run: all clients, or one in some runs.
-has_caveat outage 'and [0-9]* more for over half' --with "$outage;/faults/0/at=9s;/faults/0/for=45s;/algorithm/retry_count=1"
+# Within the bounds, but without a recovery: jobs with a lock each, all clients, or one client in some runs.
+has_caveat outage 'no worker acquired' --with "$outage;/duration=3min;/populations=null;/storage=null;/algorithm/retry_count=0" \
+  --with '/jobs={"every": "10s", "takes": "1s", "workers": 2}'
+has_caveat outage 'no client could acquire' --with "$outage;/faults/0/at=17s;/faults/0/for=45s;/algorithm/retry_count=1"
 has_caveat outage 'w-1 could not acquire' --runs 30 --with '/faults=[{"at": "9s", "partition": [["w-1"]], "probability": 0.3}]'
 # The run ends before the paused holder's lease does.
 has_caveat ends_too_soon 'miss violations' \

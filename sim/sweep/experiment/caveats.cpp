@@ -105,9 +105,9 @@ class SweepCaveats {
     const auto is_expected = [this](Check check) {
       return figures().checks[static_cast<std::size_t>(check)].runs > 0 && experiment_judges(check, true);
     };
-    add(CaveatKind::outage, "", in_sample(outages)).is_intended = analysis::expects_outage(expect_, outages.subjects) ||
-                                                                  is_expected(Check::stuck_lock) ||
-                                                                  is_expected(Check::deadlock);
+    add(CaveatKind::outage, "", in_sample(outages)).is_intended =
+        analysis::expects_outage(expect_, outages.subjects) || is_expected(Check::stuck_lock) ||
+        is_expected(Check::deadlock) || is_expected(Check::never_ran);
   }
 
   void add_fault(std::size_t fault) {
