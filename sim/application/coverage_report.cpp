@@ -191,7 +191,8 @@ std::vector<std::string> doubts_about_pass(const Test& test, const Coverage& cov
     doubts.push_back(
         fmt::format("This test passed, but in {} the final check failed and only held later: it failed when daemons "
                     "ran for {} ({}), and held with {}. "
-                    "Set the option duration to the time that a recovery may take.",
+                    "Other runs may have failed differently. Unless a later write only hides that, set the option "
+                    "duration to the time that a recovery may take.",
                     counted(coverage.excused_runs, "run"), length_text(excused->fails_with),
                     abbreviated(excused->failure.message, 120), length_text(excused->holds_with)));
   if (coverage.omits_delayed_work)

@@ -343,7 +343,8 @@ class Exploration {
     for (const Duration more : {Duration(1min), Duration(5min), Duration(30min), horizon})
       if (passes(duration + more, true) && passes(duration + more, false))
         return fmt::format(
-            "Daemons were stopped after the duration of {}. With a duration of {}, this schedule passes.\n",
+            "Daemons were stopped after the duration of {}. With a duration of {}, this schedule passes. That is a "
+            "recovery only if no later write hides the failure.\n",
             length_text(duration), length_text(duration + more));
     return fmt::format("Daemons were stopped after the duration of {}{}.\n", length_text(duration),
                        test_.has_delayed_work() ? ", which includes their delayed work" : "");

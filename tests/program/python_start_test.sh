@@ -51,7 +51,9 @@ starts 0 'BOOT_ID = uuid.uuid4().hex' pass
 starts 0 'BOOT_ID = os.environ.setdefault("ID", uuid.uuid4().hex)' pass
 is_repeated || fail "a value in the environment is the same for all processes"
 echo 'from test_start import BOOT_ID' >imported_later.py
-starts 1 'BOOT_ID = uuid.uuid4().hex' 'open("once", "x")'
+starts 0 'BOOT_ID = uuid.uuid4().hex' 'open("once", "x")'
+rm once
+starts 1 'BOOT_ID = uuid.uuid4().hex' 'if ctypes.CDLL(None).mkdir(b"once", 0o700): raise FileExistsError'
 says out FileExistsError
 says out "test_start.py:2"
 starts 1 'TENANT = uuid.uuid4().hex' 'sim.redis.set(TENANT, 1)'
