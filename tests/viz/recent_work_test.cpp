@@ -26,6 +26,14 @@ TEST_CASE("recent work: the first screen has each window's draft and the file, w
   CHECK(user.is_asked());
 }
 
+TEST_CASE("recent work: quitting asks if the open file has been deleted") {
+  enter_authors_folder();
+  Author user;
+  std::filesystem::remove("lecture.json");
+  user.act("quit");
+  CHECK(user.is_asked());
+}
+
 TEST_CASE("recent work: an untouched starter lock is no draft") {
   enter_authors_folder();
   Author user("");

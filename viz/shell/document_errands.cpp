@@ -23,6 +23,16 @@ std::string sizes_and_times(const Fingerprints& files) {
   return text;
 }
 
+/// Then the window has the last copy.
+bool is_deleted(const Model& model) {
+  std::error_code error;
+  return model.edits_in_place() && !model.document.path.empty() && !std::filesystem::exists(model.document.path, error);
+}
+
+std::string deletion_notice(const Model& model) {
+  return file_name_in(model.document.path) + " is no longer on disk; Save writes it again";
+}
+
 }  // namespace
 
 bool Errands::is_shipped(const std::string& path) const {
@@ -101,12 +111,16 @@ void Errands::take_answer(const std::string& answer) {
 void Errands::quit() {
   refresh_state();
   const Model& model = app_.model;
-  wants_to_quit_ = model.store_failure.empty() || (model.draft.empty() && model.earlier_drafts.empty());
+  std::vector<std::string> reasons;
+  if (!model.store_failure.empty() && !(model.draft.empty() && model.earlier_drafts.empty()))
+    reasons = {model.store_failure, "Unsaved edits will be lost."};
+  if (model.draft.empty() && is_deleted(model)) reasons.push_back(deletion_notice(model) + '.');
+  wants_to_quit_ = reasons.empty();
   if (wants_to_quit_) return;
-  app_.model.question = Confirmation{.title = "Quit without saving?",
-                                     .reasons = {model.store_failure, "Unsaved edits will be lost."},
-                                     .answers = {{"yes", "Quit"}},
-                                     .go_on = [this] { wants_to_quit_ = true; }};
+  app_.model.question = Confirmation{
+      .title = "Quit without saving?", .reasons = std::move(reasons), .answers = {{"yes", "Quit"}}, .go_on = [this] {
+        wants_to_quit_ = true;
+      }};
 }
 
 void Errands::add_notice(const std::string& text) {
@@ -124,6 +138,10 @@ bool Errands::watch_files() {
   // A change is looked at again once the edits are undone.
   const std::string state = sizes_and_times(document.files) + (model.has_unsaved_edits ? "edited" : "");
   if (std::exchange(watched_state_, state) == state) return has_news;
+  if (is_deleted(model)) {
+    model.notice = deletion_notice(model);
+    return true;
+  }
   const bool may_be_repaired =
       model.status == Status::failed && model.path == document.path && !model.has_unsaved_edits;
   const std::string changed = file_changed_on_disk(document);
