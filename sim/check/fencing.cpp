@@ -77,8 +77,7 @@ class StaleWrites {
   bool has_fenced_out(const Acquisition& own, const Acquisition& other) const {
     if (!(other.fencing < own.fencing)) return false;
     bool is_rejected = false;
-    for (const std::size_t index : history_.store_facts()) {
-      const Fact& fact = trace_.facts()[index];
+    for (const Fact& fact : trace_.facts().subspan(other.granted.fact)) {
       if (fact.acquisition != other.id) continue;
       if (fact.kind == FactKind::store_written && fact.operation != store::op::raise_fence) return false;
       is_rejected |= fact.kind == FactKind::store_rejected;

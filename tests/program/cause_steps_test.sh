@@ -10,11 +10,15 @@ tells() {
   if grep -q -- "$falsehood" told; then fail "$falsehood in: $(cat told)"; fi
 }
 
-tells expired-on-dead-master "n2 found carol's key expired at 19.024 s" "expired on n1\|clock jumped"
-tells etcd-expiry "carol's key expired at 26.986 s" "17.506"
+tells expired-on-dead-master "n2 found carol's key expired at 19.024" "expired on n1\|clock jumped"
+tells etcd-expiry "carol's key expired at 26.986" "17.506"
 tells set-xx "Two holders, but the data is intact" "Data corrupted\|checked the key"
 tells ttl-repair "bob renewed the key that alice left when it crashed" "released or renewed alice"
 tells overdue-del "alice deleted the key that dead left when it crashed" "released or renewed dead"
 tells split-brain "1. the network was partitioned.* 2. r1 became master.* 3. alice acquired.* 4. bob acquired" "without alice's key"
 tells rolling-restart "renewal did not restore it. 1. alice acquired.* 2. n1 was down" "Note:"
 tells two-nodes "a majority of 2 is 2" "Note:" --with /duration=3min
+sed s/carol/Zoë/g "$here/causes/etcd-expiry.json" >names.json
+status 0 "$lockstep" export names.json --out names.svg
+says names.svg "Zoë writes"
+if grep "fenced write" names.svg; then fail "this store checks no tokens"; fi

@@ -185,7 +185,8 @@ TEST_CASE("the view fits an edit when the drag is over, unless the user has zoom
   CHECK(std::abs(user.model().view.end - before.end) < 1);
   compat::set_button(ImGui::GetIO(), 0, false);
   user.settle();
-  CHECK(user.model().view.end > before.end * 1.3);
+  CHECK(user.model().view.end >
+        std::max(before.end, static_cast<double>(user.model().recording->scene.last_act)) * 1.15);
   user.act("view.range", "1s 2s");
   user.tap({"undo"});
   CHECK(std::abs(user.part_of_time(TrueTime(2s)) - 1) < 0.01F);

@@ -146,6 +146,14 @@ TEST_CASE("figure: a band counts the refused attempts, and opens on a click or z
   CHECK(reader.figure().drawn.size() >= 4);
 }
 
+TEST_CASE("figure: bands leave the zoom of stored views where it was") {
+  Viewer viewer("fencing");
+  REQUIRE_FALSE(viewer.model().recording->scene.bands.empty());
+  // What 0.7.0 saved for 10 s to 15 s, with gaps squeezed.
+  CHECK(std::fabs(viewer.model().axis.time(32748333.333333325) - 10e9) < 1e3);
+  CHECK(std::fabs(viewer.model().axis.time(52129999.999999985) - 15e9) < 1e3);
+}
+
 TEST_CASE("figure: a click on a step or on another violation shows why, also in the export") {
   FigureReader reader;
   reader.open(catalogue("blind-del-cascade"));

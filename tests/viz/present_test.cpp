@@ -166,7 +166,8 @@ TEST_CASE("an edited run says so, drops the old text, and a found failure is in 
   CHECK_THAT(viewer.model().edits, ContainsSubstring("bob starts") && ContainsSubstring("(was 10.1s)"));
   const Violation& found = viewer.model().recording->run.violations.at(0);
   CHECK(viewer.model().cursor.at == found.at);
-  CHECK(viewer.part_of_time(found.at + found.lasted) - viewer.part_of_time(found.at) >= 0.09F);
+  CHECK(viewer.part_of_time(found.at + found.lasted) - viewer.part_of_time(found.at) >= 0.02F);
+  CHECK(viewer.part_of_time(viewer.model().cause().steps.at(0).at) >= 0);
   viewer.tap("menu");
   viewer.tap("reset");
   CHECK(title_of(viewer.model()) == title);

@@ -145,9 +145,10 @@ class StoryPanel final : public Panel {
               fmt::format("{}  {}{}", time_words(model, sentence.at), sign(sentence.tone), text), look))
         ui.ask("select.fact", std::to_string(sentence.fact));
       rows_[i].step = ImGui::GetCursorScreenPos().y - at.y;
-      if (i == current && scrolled_to_ != current) {
+      if (i == current && (scrolled_to_ != current || scrolled_in_ != std::pair(model.version, ImGui::GetScrollMaxY()))) {
         ImGui::SetScrollHereY(0.4F);
         scrolled_to_ = current;
+        scrolled_in_ = {model.version, ImGui::GetScrollMaxY()};
       }
     }
     if (model.hides_end()) ui.quiet("What comes next is hidden.");
@@ -281,6 +282,7 @@ class StoryPanel final : public Panel {
   std::size_t question_ = 0;   // the one that waits for an answer, or was just answered; their number: all are
   std::uint64_t version_ = 0;  // of the model, as the quiz left it
   std::size_t scrolled_to_ = SIZE_MAX;
+  std::pair<std::uint64_t, float> scrolled_in_;  // the model's version, and how far it could scroll
   using RowLayout = std::tuple<std::uint64_t, float, float, bool>;  // what the heights of the rows depend on
   struct RowSize {
     std::string name;

@@ -42,8 +42,8 @@ std::vector<std::size_t> lines_of_call_in_view(const schedule::Listing& call, st
 }
 
 /// Each value follows its line, or stands below it if both do not fit.
-void draw_open_call(Ui& ui, const schedule::Listing& call, std::size_t lines_max, Colour colour) {
-  const std::vector<std::size_t> shown = lines_of_call_in_view(call, lines_max);
+void draw_open_call(Ui& ui, const schedule::Listing& call, std::size_t code_lines_max, Colour colour) {
+  const std::vector<std::size_t> shown = lines_of_call_in_view(call, code_lines_max);
   ui.words(call.title + (shown.size() < call.lines.size() ? ", in part:" : ":"), Face::small, ui.look.quiet);
   const float wide = std::max(ImGui::GetContentRegionAvail().x, ui.em(4));
   const float size = code_line_height(ui, wide), gap = ui.em(0.8F);
@@ -76,7 +76,7 @@ float code_line_height(const Ui& ui, float width) {
   return std::clamp(width / 28, usual, 1.3F * usual);
 }
 
-void draw_listing(Ui& ui, const schedule::Listing& listing, std::size_t lines_max, Colour colour) {
+void draw_listing(Ui& ui, const schedule::Listing& listing, std::size_t code_lines_max, Colour colour) {
   constexpr std::size_t line_bytes_max = 300;
   const WithFace with(ui.fonts, Face::mono);
   const float wide = ImGui::GetContentRegionAvail().x, margin = ui.em(listing.lines.size() > 99 ? 2.0F : 1.5F);
@@ -85,7 +85,7 @@ void draw_listing(Ui& ui, const schedule::Listing& listing, std::size_t lines_ma
   ImDrawList& list = *ImGui::GetWindowDrawList();
   const ImVec2 top = ImGui::GetCursorScreenPos();
   float y = top.y;
-  const auto [first, end] = lines_in_view(listing, lines_max);
+  const auto [first, end] = lines_in_view(listing, code_lines_max);
   for (std::size_t i = first; i < end; ++i) {
     const std::string text = ui.fonts.drawable(listing.lines[i].substr(0, line_bytes_max));
     const float high = ImGui::GetFont()->CalcTextSizeA(size, FLT_MAX, room, text.c_str()).y;

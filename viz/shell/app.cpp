@@ -41,6 +41,7 @@ void Ui::heading(std::string_view text) const {
 
 App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_panels()) {
   add_standard_actions(actions_);
+  add_figure_actions(actions_);
   present_.add_actions(actions_);
   add_start_actions(actions_);
   add_workspace_actions();
@@ -230,18 +231,21 @@ void App::draw_timeline_and_panels(Ui& ui, Area middle) {
   const float gap = ui.em(0.35F), width = middle.width();
   const bool is_narrow = width <= ui.em(50);
   if (!std::exchange(had_range_, model.range.has_value()) && model.range) open_tab(*panel("range"));
+  // The other tabs need their whole height.
+  const bool lists_cause_beside = model.shows_panels && !is_narrow && !model.is_editing && model.tab == "story";
   if (model.shows_panels && !is_narrow) {
     const float wide = std::clamp(width * side_part_, ui.em(model.is_scheduling() ? 23 : 19), width * 0.6F);
     const Area side{width - wide, middle.top, width, middle.bottom};
     middle.right = side.left - gap;
-    draw_tabs(ui, Dock::side, draw_cause_list(model, ui, side));
+    draw_tabs(ui, Dock::side, lists_cause_beside ? draw_cause_list(model, ui, side, false) : side);
     splitter(ui, "splitter/side", {middle.right, side.top, side.left, side.bottom}, true, side_part_, width);
   }
   const bool has_below = model.shows_panels && !model.is_scheduling() && !tabs_at(Dock::below, is_narrow).empty();
   const Area all = middle;
   const float high = all.height() * below_part_;
   if (has_below) middle.bottom = all.bottom - high - gap;
-  draw_panes(ui, middle);
+  const bool has_caption = !lists_cause_beside && !model.is_small && model.shows(Pane::timeline);
+  draw_panes(ui, has_caption ? draw_cause_list(model, ui, middle, true) : middle);
   if (!has_below) return;
   const Area below{all.left, all.bottom - high, all.right, all.bottom};
   float above = 1 - below_part_;

@@ -16,6 +16,29 @@ struct CausePage {
   float height = 0;
 };
 
+std::string with_process(const Model& model, const CauseStep& step) {
+  return step.process ? fmt::format("{}: {}", model.trace().name_of(step.process), step.label) : step.label;
+}
+
+/// The labels one after another, in as few lines as they need.
+CausePage caption_of(const Model& model, const Ui& ui, float width) {
+  CausePage page;
+  const float line = ui.em(1.2F), margin = ui.em(0.4F);
+  Point at{margin, ui.em(0.15F)};
+  for (const CauseStep& step : model.cause().steps) {
+    const std::string words = with_process(model, step);
+    const float wide = ui.em(2) + ui.metrics.width(Face::small, words);
+    if (at.x > margin && at.x + wide > width - margin) at = {margin, at.y + line};
+    page.rows.push_back({at.x, at.y, at.x + wide, at.y + line});
+    paint_step_number(page.sheet, ui.look, ui.metrics, {at.x + ui.em(0.7F), at.y + line / 2}, page.rows.size(), step);
+    page.sheet.text({at.x + ui.em(1.45F), at.y + line / 2 - ui.metrics.half_label()}, words, Face::small,
+                    colour_of_step(ui.look, step));
+    at.x += wide;
+  }
+  page.height = at.y + line + ui.em(0.2F);
+  return page;
+}
+
 /// `is_compact`: each step has only its label.
 CausePage page_of(const Model& model, const Ui& ui, float width, bool is_compact) {
   const CauseSteps& cause = model.cause();
@@ -36,9 +59,7 @@ CausePage page_of(const Model& model, const Ui& ui, float width, bool is_compact
   if (!is_compact || model.explained) write(cause.reason, Face::small, ui.look.ink, ui.em(0.6F));
   for (const CauseStep& step : cause.steps) {
     const float top = page.height;
-    const std::string label =
-        step.process ? fmt::format("{}: {}", model.trace().name_of(step.process), step.label) : step.label;
-    write(is_compact            ? label
+    write(is_compact            ? with_process(model, step)
           : model.shows_details ? step.text
                                 : step.brief,
           Face::small, colour_of_step(ui.look, step), ui.em(2));
@@ -52,17 +73,15 @@ CausePage page_of(const Model& model, const Ui& ui, float width, bool is_compact
 
 }  // namespace
 
-Area draw_cause_list(const Model& model, Ui& ui, Area column) {
+Area draw_cause_list(const Model& model, Ui& ui, Area column, bool is_caption) {
   const std::vector<CauseStep>& steps = model.cause().steps;
   if (steps.empty() || model.is_scheduling()) return column;
-  const float most = column.height() * (model.is_editing ? 0.42F : 0.65F);
-  CausePage page = page_of(model, ui, column.width(), model.is_editing);
-  if (page.height > most && !model.is_editing) page = page_of(model, ui, column.width(), true);
-  // Below the tabs, so that no control moves when an edit changes the cause.
+  const float most = column.height() * (is_caption ? 0.2F : 0.6F);
+  CausePage page = is_caption ? caption_of(model, ui, column.width()) : page_of(model, ui, column.width(), false);
+  if (page.height > most && !is_caption) page = page_of(model, ui, column.width(), true);
   const Area area{column.left, std::floor(column.bottom - std::min(page.height, most)), column.right, column.bottom};
   ImGui::GetWindowDrawList()->AddRectFilled({area.left, area.top}, {area.right, area.bottom},
                                             packed(mixed(ui.look.panel, ui.look.raised, 0.4)));
-  ui.marks.mark("cause", area);
   const Column list("cause", area);
   const ImVec2 origin = ImGui::GetCursorScreenPos();
   for (std::size_t i = 0; i < steps.size(); ++i) {

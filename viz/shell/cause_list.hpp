@@ -5,7 +5,7 @@
 
 namespace lockstep::viz {
 
-/// Takes a part of `column` if there are steps, and returns the rest.
-Area draw_cause_list(const Model& model, Ui& ui, Area column);
+/// Takes the bottom of `column` if there are steps, and returns the rest. `is_caption`: a few wide lines.
+Area draw_cause_list(const Model& model, Ui& ui, Area column, bool is_caption);
 
 }  // namespace lockstep::viz

@@ -9,7 +9,6 @@
 
 #include "sim/analysis/contract/suite.hpp"
 #include "sim/confirm/record/stored_run.hpp"
-#include "sim/report/picture/run_until.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
 #include "sim/scenario/format/reader.hpp"
@@ -19,20 +18,11 @@
 #include "viz/document/draft.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
-#include "viz/headless/still_png.hpp"
 #include "viz/lab/background.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/editor/view_link.hpp"
 
 namespace lockstep::viz {
-
-static void export_figure(Model& model, const Wish& wish) {
-  // By hand, the rest of the run has not happened yet.
-  const RecordingPtr run = model.is_scheduling() ? run_until(*model.recording, model.cursor.at) : model.recording;
-  const StillOptions options = model.is_scheduling() ? StillOptions() : model.figure();
-  const bool is_svg = wish.kind == Wish::Action::save_svg;
-  model.export_file(export_path(model, wish.argument, is_svg ? ".svg" : ".png"), is_svg ? still_svg(*run, options) : figure_png(*run, options));
-}
 
 namespace {
 
@@ -258,10 +248,6 @@ void Errands::work() {
         break;
       case Wish::Action::save_png:
         if (std::string png = draw_png_(); !png.empty()) model.export_file(export_path(model, wish.argument, ".png"), std::move(png));
-        break;
-      case Wish::Action::save_svg:
-      case Wish::Action::save_figure:
-        if (model.has_run()) export_figure(model, wish);
         break;
       case Wish::Action::write:
         write(wish.request);

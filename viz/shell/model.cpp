@@ -75,6 +75,8 @@ std::string plain_words(const Model& model, const Violation& violation) {
 Scale best_scale(const Recording& recording) {
   const Scene& scene = recording.scene;
   if (scene.typical_flight == 0) return Scale::linear;
+  // A wait that is the violation is no idle time.
+  if (recording.headline && recording.run.violations[*recording.headline].check == Check::stuck_lock) return Scale::linear;
   return scene.end / 250 > scene.typical_flight ? Scale::compressed : Scale::linear;
 }
 
@@ -359,10 +361,9 @@ void Model::show_failure() {
   const Violation& first = recording->run.violations.front();
   set_cursor(first.at);
   fit_activity();
-  if (!cause().steps.empty()) return;  // they are in view
   const double begin = axis.position(static_cast<double>(first.at.ns()));
   const double length = axis.position(static_cast<double>((first.at + first.lasted).ns())) - begin;
-  if (length <= 0 || length > view.length() / 10) return;
+  if (length <= 0 || length > view.length() / 50) return;  // zooming in would hide the steps of its cause
   view.begin = begin - 5 * length;
   view.end = begin + 3 * length;
   view.keep_inside(axis);

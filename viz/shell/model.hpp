@@ -39,7 +39,7 @@ struct Bookmark {
 
 /// What is asked of whoever may touch files and windows; done after the frame.
 struct Wish {
-  enum class Action : std::uint8_t { open, open_document, save_png, save_svg, save_figure, write, answer, list_lessons, quit, list_folder, open_course, open_next, open_previous };
+  enum class Action : std::uint8_t { open, open_document, save_png, write, answer, list_lessons, quit, list_folder, open_course, open_next, open_previous };
   Action kind{};
   std::string argument{};  ///< a path; answer: its name
   WriteRequest request{};  ///< write

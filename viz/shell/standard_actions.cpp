@@ -419,8 +419,6 @@ void add_files(ActionList& list) {
             },
             ""});
   list.add({"export.png", "Save the window as a PNG", {"Ctrl+E"}, "", wish(Wish::Action::save_png), "[FILE]"});
-  list.add({"figure.png", "Save the timeline as a PNG", {}, "", wish(Wish::Action::save_figure), "[FILE]"});
-  list.add({"export.svg", "Save the timeline as an SVG", {"Ctrl+Shift+E"}, "", wish(Wish::Action::save_svg), "[FILE]"});
   if (!has_threads) {
     list.add({"file.upload", "Open a file of this computer", {}, "", [](Model& m, const std::string&) { m.host_request = "upload"; }, ""});
     list.add({"site.home", "Go to the start page", {}, "", [](Model& m, const std::string&) { m.host_request = "home"; }, ""});

@@ -152,7 +152,7 @@ Evidence failed_attempts_of(const Violation& wait) {
           .until = wait.at + wait.lasted,
           .length = wait.lasted,
           .kind = Evidence::Kind::wait,
-          .label = wait.check == Check::stuck_lock ? "lock unavailable for {length}" : "no grant for {length}"};
+          .label = wait.check == Check::stuck_lock ? "lock was unavailable for {length}" : "no grant for {length}"};
 }
 
 void add_longest_key(const CauseIndex& run, const Violation& wait, Cause& cause) {

@@ -6,7 +6,6 @@
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
-#include "sim/trace/abbreviated.hpp"
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep::exports {
@@ -188,21 +187,26 @@ class EventLabel {
   std::string peer_;
 };
 
+/// Cut between two words, so that no name is.
+std::string short_label(const std::string& text) {
+  constexpr std::size_t bytes_max = 72;
+  return text.size() <= bytes_max ? text : text.substr(0, text.rfind(' ', bytes_max)) + " ...";
+}
+
 }  // namespace
 
 std::string label_of(const CauseIndex& run, std::span<const Violation> all, const LocatedClause& step) {
-  constexpr std::size_t columns_max = 60;
   const auto with_gaps = [&run](std::string_view pattern, const Evidence& one) {
-    return abbreviated(filled(run.trace, pattern, one, [](TrueTime at) { return words_of(at); }), columns_max);
+    return short_label(filled(run.trace, pattern, one, [](TrueTime at) { return words_of(at); }));
   };
   for (const Evidence& one : step.clause)
     if (!one.label.empty()) return with_gaps(one.label, one);
   const Evidence& first = step.clause.front();
   if (step.kind == CauseStep::Kind::deadline) return "lease expires";
-  if (step.fact == nullptr) return abbreviated(first.detail, columns_max);
+  if (step.fact == nullptr) return short_label(first.detail);
   // These clauses are short, and have no time.
   if (step.fact->kind == FactKind::wall_clock_set || first.fact) return with_gaps(first.pattern, first);
-  return abbreviated(EventLabel(run, all, *step.fact, first).words(), columns_max);
+  return short_label(EventLabel(run, all, *step.fact, first).words());
 }
 
 }  // namespace lockstep::exports

@@ -91,8 +91,16 @@ Stretch stretch_of_election(const Recording& recording) {
   return {std::max<std::int64_t>(0, first - margin), std::min(recording.scene.end, last + margin)};
 }
 
-Axis axis_of(const Scene& scene, Stretch stretch) {
-  return Axis(Scale::compressed, stretch.begin, stretch.end, scene.beats, scene.typical_flight);
+/// A band needs no room for its messages.
+Axis axis_of(const Recording& recording, Stretch stretch) {
+  const Scene& scene = recording.scene;
+  std::vector<std::int64_t> beats;
+  for (const std::int64_t at : scene.beats) {
+    if (at < stretch.begin || at > stretch.end) continue;
+    const Fact& last = recording.fact(recording.fact_at(TrueTime(Duration(at))));
+    if (last.at.ns() != at || scene.band_with(last.message) == no_band) beats.push_back(at);
+  }
+  return Axis(Scale::compressed, stretch.begin, stretch.end, beats, scene.typical_flight);
 }
 
 /// When the first thing befell a process, a clock or the network.
@@ -126,7 +134,7 @@ Stretch choose_stretch(const Recording& recording) {
   Stretch best = stretch_around(recording, beats_max / 3);  // dense anyway; then at least not crowded
   for (const std::size_t count : {beats_max, beats_max * 6 / 10, beats_max / 3}) {
     const Stretch stretch = stretch_around(recording, count);
-    if (static_cast<double>(scene.typical_flight) / axis_of(scene, stretch).length() >= visible) return stretch;
+    if (static_cast<double>(scene.typical_flight) / axis_of(recording, stretch).length() >= visible) return stretch;
   }
   return best;
 }
@@ -452,7 +460,9 @@ Excerpt::Excerpt(const Recording& recording, Occasion occasion) {
     stretch = scene.beats.size() > beats_max ? cause : Stretch{0, std::max(cause.end, scene.last_act)};
   }
   folding = Folder(recording, stretch, room).fold();
-  axis = is_slide ? axis_from_afar(recording, folding, stretch, room.width) : axis_of(scene, stretch);
+  axis = is_slide ? axis_from_afar(recording, folding, stretch, room.width) : axis_of(recording, stretch);
+  if (!is_slide && recording.headline && recording.run.violations[*recording.headline].check == Check::stuck_lock)
+    axis = Axis(Scale::linear, stretch.begin, stretch.end, {}, 0);  // the wait is no idle time
 
   const auto length = [](std::int64_t ns) { return exports::short_length(Duration(ns)); };
   const bool is_part = (stretch.end - stretch.begin) < scene.end / 10 * 8;

@@ -131,7 +131,7 @@ void Painter::paint_arrow(const Arrow& arrow, double seen, bool has_label) {
     return label.words == words && std::fabs(label.at.x - start.x - (is_at_sender ? 0 : dx / 2)) < em(8) + label.box.width();
   };
   if (words.empty() || (trip.round != 0 && std::any_of(later_.begin(), later_.end(), says_it))) return;
-  const float wide = width(Face::small, words), high = in_.metrics.height(Face::small);
+  const float wide = width(Face::small, words);
   const auto place_beside = [&](Point at) {
     const Colour ink = look_.quiet.faded(strength(trip.sent_fact));
     return label_free({at.x + em(0.4F), at.y}, words, Face::small, ink) ||
@@ -306,8 +306,6 @@ void Painter::paint_rounds() {
     const float x0 = x(clock, at->begin), x1 = x(clock, at->end);
     if (x1 - x0 < em(0.8F) || x1 < layout_.plot.left || in_.is_hidden(at->lane)) continue;
     if (!in_.details && (!at->is_try || is_in_closed_band(in_.recording.fact(at->fact).message))) continue;
-    const auto is_of_round = [&](const Arrow* arrow) { return arrow->from == at->lane && arrow->sent == at->begin; };
-    if (std::any_of(step_arrows_.begin(), step_arrows_.end(), is_of_round)) continue;  // its name has the votes
     ++drawn;
     use(Sign::round);
     const LaneBox& box = layout_.boxes[at->lane];
@@ -333,6 +331,8 @@ void Painter::paint_rounds() {
       wordings = {is_majority ? fmt::format("{}: {} OK, majority after {}", what, many, after)
                               : fmt::format("{}: {} OK, no majority", what, many),
                   is_majority ? many + " in " + after : many + " OK", many};
+    const auto is_of_round = [&](const Arrow* arrow) { return arrow->from == at->lane && arrow->sent == at->begin; };
+    if (std::any_of(step_arrows_.begin(), step_arrows_.end(), is_of_round)) wordings.clear();  // its name has the votes
     for (const std::string& words : wordings)
       if (width(Face::small, words) < x1 - x0 + em(7) && label_free(where, words, Face::small, look_.ink)) break;
     hit({x0, y - em(0.2F), x1, y + em(0.3F)}, Hit::Target::fact, at->fact);

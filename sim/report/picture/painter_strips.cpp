@@ -45,6 +45,12 @@ void Painter::paint_strip(const Strip& strip, const Area& area) {
   const float top = area.top + em(0.25F), bottom = top + layout_.strip_row, middle = (top + bottom) / 2;
   sheet_.line({std::max(layout_.plot.left, x(0)), middle}, {std::min(layout_.plot.right, x(scene_.end)), middle},
               look_.hairline);
+  if (const std::optional<std::size_t> headline = in_.recording.headline; headline && !in_.from_afar)
+    if (const Violation& wait = in_.recording.run.violations[*headline]; wait.check == Check::stuck_lock && wait.resource == strip.lock) {
+      const float left = x(wait.at.ns()), right = x((wait.at + wait.lasted).ns());
+      sheet_.fill({left, top, right, layout_.lanes.bottom}, look_.danger.faded(0.06));
+      sheet_.line({left, bottom + em(0.1F)}, {right, bottom + em(0.1F)}, look_.danger, em(0.12F));
+    }
   std::vector<Pending> beside;
   std::vector<Area> bars;
   each_visible(

@@ -10,6 +10,7 @@
 #include "sim/report/picture/reason.hpp"
 #include "sim/report/picture/run_until.hpp"
 #include "sim/services/list/words.hpp"
+#include "sim/trace/store_operations.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -87,6 +88,8 @@ std::size_t Recording::fact_at(TrueTime at) const {
 }
 
 std::string message_name(const Recording& recording, const exports::Trip& trip) {
+  // It carries a token, but nothing is fenced unless a store checks that.
+  if (trip.operation == store::op::write_fenced && !recording.scene.shows_tokens) return trip.is_reply ? "reply to write" : "write";
   if (!words_of(trip.operation).has_payload)
     return (trip.is_reply ? "reply to " : "") + std::string(lockstep::name_of(trip.operation));
   if (trip.is_reply) return "reply";

@@ -93,8 +93,8 @@ void SceneBuilder::add_bands() {
       band.attempts.push_back(narrow(story_.trips[attempt.requests.front()->trip].sent_fact));
       for (const exports::Exchange* request : attempt.requests) {
         scene_.band_of[request->message.value] = items.back().ref;
-        folded_[request->message.value] = 1;
-        touches_.push_back(touch_of(request));
+        weights_[request->trip] = weights_[request->reply.value_or(request->trip)] = Weight::calm;
+        if (is_folded(request->message)) --scene_.folded;  // the band counts it
       }
     }
   };

@@ -169,6 +169,7 @@ void SceneBuilder::build() {
   weigh_messages();
   walk_facts();
   find_beats();
+  add_bands();  // must not change the beats: view files and links store positions on the axis that those give
   add_beliefs();
   add_strips();
   find_owners();

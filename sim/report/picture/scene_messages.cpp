@@ -63,7 +63,6 @@ void SceneBuilder::weigh_messages() {
   std::sort(guilty_touches_.begin(), guilty_touches_.end());
   std::sort(felt_touches.begin(), felt_touches.end());
 
-  add_bands();
   fold_tries();
   if (scene_.is_real) fold_wire_tries();
   const auto touched = [](const std::vector<Touch>& touches, const exports::Exchange& exchange) {
@@ -107,9 +106,8 @@ void SceneBuilder::fold_tries() {
     const exports::Trip& asked = story_.trips[exchange.trip];
     const auto until = decided.find(asked.acquisition);
     if (until == decided.end() || asked.sent >= until->second) continue;
-    is_try_[exchange.trip] = 1;
-    if (is_folded(exchange.message)) continue;  // in a band
     weights_[exchange.trip] = Weight::notable;
+    is_try_[exchange.trip] = 1;
     Tries& tries = all[{asked.acquisition, asked.operation, asked.round == 0 ? exchange.server : ProcessId()}];
     if (asked.round == 0 || asked.round != tries.last_round) tries.exchanges.emplace_back();
     tries.last_round = asked.round;

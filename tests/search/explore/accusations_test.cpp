@@ -152,10 +152,10 @@ TEST_CASE("the causes of a correct Lua lock's failures are true, and do not accu
         const auto objections = oracle.check_evidence(name_of(failure.mechanism), failure.cause);
         CAPTURE(name, failure.cause, objections, to_json(one.scenario).dump());
         CHECK(objections.empty());
-        // The oracle does not know the faults of a single service.
-        const bool has_own_words = failure.cause.find("the fault \"") != std::string::npos ||
-                                   failure.cause.find(" slow command ") != std::string::npos;
-        CHECK((has_own_words || oracle.missing_faults(failure.cause).empty()));
+        std::set<std::size_t> named;
+        for (const Evidence& told : tested_cause_of(one.scenario, done, done.violations[failure.violation]).evidence)
+          if (told.occurrence) named.insert(told.occurrence->fault);
+        CHECK(oracle.missing_faults(named).empty());
         CHECK_FALSE(accusing.contains(failure.mechanism));
         seen.insert(failure.mechanism);
       }
