@@ -35,7 +35,8 @@ says sweep.csv long_hold
 status 0 $mine merge found.jsonl
 says out "long hold"
 status 1 $mine explore mine.json --faults pause --max-faults 1 --check long_hold
-says out "alice held the lock for"
+tr -s ' \n' '  ' <out >words
+says words "alice held the lock for"
 status 0 $mine matrix my-lock
 says out my-lock
 says out DATA
