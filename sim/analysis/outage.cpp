@@ -10,6 +10,7 @@
 #include "sim/check/progress.hpp"
 #include "sim/check/words.hpp"
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/step_search.hpp"
 
 namespace lockstep::analysis {
 namespace {
@@ -119,6 +120,30 @@ std::optional<FinalOutage> excluded_clients(const Run& run) {
   return outage.clients.empty() ? std::nullopt : std::optional(outage);
 }
 
+/// Without a client that wants it, a lock is never stuck, so no check reports that all work has ended.
+std::optional<FinalOutage> crashed_clients(const Scenario& scenario, const Run& run) {
+  std::map<std::string_view, TrueTime> down_since;
+  for (const Fact& fact : run.trace.facts()) {
+    if (fact.kind == FactKind::crashed) down_since.emplace(run.trace.name_of(fact.process), fact.at);
+    if (fact.kind == FactKind::restarted) down_since.erase(run.trace.name_of(fact.process));
+  }
+  FinalOutage outage;
+  TrueTime since{};
+  for (const ClientSpec& client : scenario.clients) {
+    if (!is_endless(client.does)) continue;
+    const auto crash = down_since.find(client.name);
+    if (crash == down_since.end()) return std::nullopt;
+    since = std::max(since, crash->second);
+    outage.clients.insert(client.name);
+  }
+  for (const Holding& hold : run.history.beliefs()) since = std::max(since, hold.end);  // of clients that do not loop
+  const TrueTime end = run.trace.end();
+  if (end - since <= end.since_zero() / 2) return std::nullopt;
+  outage.text = fmt::format("all clients that loop were down in the last {} of the run. Restart one, or spare it",
+                            words_of(end - since));
+  return outage;
+}
+
 /// Each job may have a lock of its own, and then no single lock is stuck for long.
 std::optional<FinalOutage> missed_jobs(const Run& run) {
   const std::span<const Holding> holds = run.history.beliefs();
@@ -168,7 +193,9 @@ std::optional<FinalOutage> blocked_lock(const Scenario& scenario, const Run& run
 std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run, std::uint64_t events_max) {
   if (std::optional<FinalOutage> outage = blocked_lock(scenario, run, events_max)) return outage;
   if (scenario.jobs) return missed_jobs(run);  // one worker may win every job
-  return has_endless_work(scenario) ? excluded_clients(run) : std::nullopt;
+  if (!has_endless_work(scenario)) return std::nullopt;
+  if (std::optional<FinalOutage> outage = excluded_clients(run)) return outage;
+  return crashed_clients(scenario, run);
 }
 
 }  // namespace lockstep::analysis

@@ -45,6 +45,11 @@ has_caveat outage 'no worker acquired' --with "$outage;/duration=3min;/populatio
   --with '/jobs={"every": "10s", "takes": "1s", "workers": 2}'
 has_caveat outage 'no client could acquire' --with "$outage;/faults/0/at=17s;/faults/0/for=45s;/algorithm/retry_count=1"
 has_caveat outage 'w-1 could not acquire' --runs 30 --with '/faults=[{"at": "9s", "partition": [["w-1"]], "probability": 0.3}]'
+# No client is left to want the lock.
+has_caveat outage 'all clients that loop were down' --with '/faults=[{"at": "5s", "crash": "w"}]'
+status 1 "$lockstep" run busy.json --strict --with '/faults=[{"at": "5s", "crash": "w"}]'
+says out 'all clients that loop were down'
+status 0 "$lockstep" sweep busy.json --strict --with '/faults=[{"at": "5s", "crash": "w", "for": "3s"}]'
 # The run ends before the paused holder's lease does.
 has_caveat ends_too_soon 'miss violations' \
   --with '/algorithm/ttl=90s;/faults=[{"when": {"client": "w-1", "acquired": "L", "nth": 14}, "pause": "w-1", "for": "100s"}];/bounds/stuck_lock=10min'
