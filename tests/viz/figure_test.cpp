@@ -2,6 +2,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <fstream>
 
+#include "sim/report/picture/excerpt.hpp"
+#include "sim/report/picture/run_until.hpp"
 #include "tests/analysis/faulty_scenarios.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/viz/support.hpp"
@@ -182,6 +184,24 @@ TEST_CASE("figure: a click on a step or on another violation shows why, also in 
   CHECK(svg.find("whole run") == std::string::npos);
   reader.perform("figure.png", artefact("figure.png"));
   CHECK(std::filesystem::file_size(artefact("figure.png")) > 20'000);
+}
+
+TEST_CASE("figure: an export keeps steps apart that lie within a band") {
+  const RecordingPtr run =
+      picture::record(read_scenario_file(LOCKSTEP_SOURCE_DIR "/tests/program/causes/two-locks.json").scenario.value());
+  const picture::Axis axis = picture::Excerpt(*run).axis;
+  const std::vector<CauseStep>& steps = run->steps.steps;
+  REQUIRE(steps.size() == 4);
+  const auto position = [&axis](const CauseStep& step) { return axis.position(static_cast<double>(step.at.ns())); };
+  for (std::size_t i = 1; i < steps.size(); ++i)
+    CHECK(position(steps[i]) - position(steps[i - 1]) > axis.length() / 40);
+}
+
+TEST_CASE("figure: a server that gets its key later keeps its own lane while the run is short") {
+  const RecordingPtr whole = picture::record(
+      read_scenario_file(LOCKSTEP_SOURCE_DIR "/tests/program/causes/three-clocks.json").scenario.value());
+  const RecordingPtr begun = picture::run_until(*whole, TrueTime(273ms));
+  CHECK(std::ranges::max(begun->folding.stands_for) == 3);
 }
 
 TEST_CASE("figure: a key that survives a failover is not called lost, and outlives its holder") {

@@ -247,11 +247,18 @@ class Orphan {
                                          .label = "attempts by {who} reset the key's TTL"});
     Evidence place{.pattern = "{detail} key, which had no TTL, remained on {group}",
                    .detail = owner_ ? std::string(run_.trace.name_of(owner_)) + "'s" : "its"};
+    const auto ends_with_key = [this](const KeyLease* copy) {
+      return copy->end == key_.end && std::chrono::abs(copy->life.end - key_.life.end) < 100ms &&
+             (copy->node == key_.node || !run_.is_down(copy->node, key_.life.end - 1ns));
+    };
+    // A follower that catches up during the wait would move the key's begin to then.
+    const auto is_in_time = [&](const KeyLease* copy) {
+      return ends_with_key(copy) && copy->life.begin < std::max(set_, wait_.begin) + 100ms;
+    };
+    const bool omits_late = run_.is_replicated() && std::any_of(copies_.begin(), copies_.end(), is_in_time);
     bool has_ttl = false;
     for (const KeyLease* copy : copies_) {
-      if (copy->end == key_.end && std::chrono::abs(copy->life.end - key_.life.end) < 100ms &&
-          (copy->node == key_.node || !run_.is_down(copy->node, key_.life.end - 1ns)))
-        place.group.push_back(copy->node);
+      if (omits_late ? is_in_time(copy) : ends_with_key(copy)) place.group.push_back(copy->node);
       if (run_.trace.facts()[copy->fact].value != no_deadline || !copy->retimed.empty() ||
           copy->end == KeyLease::End::expired)
         has_ttl = true;

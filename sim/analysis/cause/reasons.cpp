@@ -19,7 +19,7 @@ std::string_view general_reason(Mechanism mechanism, bool is_wait, bool is_token
     case expired_when_granted:
       return "The acquire returned so late that too little of its lease was left";
     case slow_store:
-      return "The store was slow, and the lease expired before the holder had finished";
+      return "The store did not reply in time, and the lease expired before the holder had finished";
     case renewal_cut_off:
       return "A network fault kept the holder from renewing, and it went on working";
     case renewal_unanswered:
@@ -65,7 +65,7 @@ std::string_view general_reason(Mechanism mechanism, bool is_wait, bool is_token
     case non_atomic_token:
       return "The lock and its fencing token are taken in separate steps";
     case crashed_holder:
-      return "A client crashed without releasing the lock";
+      return "A client crashed, and its key remained";
     case paused_client:
       return "A client was held up by a pause or a slowdown";
     case lost_reply:

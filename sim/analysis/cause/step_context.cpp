@@ -198,8 +198,10 @@ class StepContext {
   void add_write(const Violation& harm) {
     add(run_.trace.facts()[harm.fact], harm.check == Check::stale_write ? "{who} accepted {whom}'s stale write at {at}"
                                        : harm.check == Check::lost_update
-                                           ? "{whom}'s write at {at} lost an update"
+                                           ? "{whom}'s write at {at} lost {detail}'s update"
                                            : "{whom}'s write at {at} oversold {resource}");
+    // That may be a third client, whom no other step names.
+    if (harm.check == Check::lost_update) found_.back().detail = run_.trace.name_of(harm.clients.back());
   }
 
   /// What the writer had read, and the other client's write that it did not know of.

@@ -11,6 +11,11 @@
 namespace lockstep::exports {
 namespace {
 
+/// A fault of several processes has one step, on the lane of `process`.
+std::string others_beside(const Trace& trace, ProcessId process, std::vector<ProcessId> group) {
+  return std::erase(group, process) == 0 || group.empty() ? "" : ", like " + names_of(trace, group);
+}
+
 class EventLabel {
  public:
   EventLabel(const CauseIndex& run, std::span<const Violation> all, const Fact& fact, const Evidence& told)
@@ -89,10 +94,7 @@ class EventLabel {
     return told_.until > told_.at && told_.until < run_.story.end ? " for " + short_length(told_.until - told_.at) : "";
   }
 
-  std::string with_others() const {
-    std::vector<ProcessId> others = told_.group;
-    return std::erase(others, fact_.process) == 0 || others.empty() ? "" : ", like " + names_of(run_.trace, others);
-  }
+  std::string with_others() const { return others_beside(run_.trace, fact_.process, told_.group); }
 
   std::string grant() const {
     if (hold_ == nullptr) return "acquires";
@@ -200,9 +202,13 @@ std::string label_of(const CauseIndex& run, std::span<const Violation> all, cons
     return short_label(filled(run.trace, pattern, one, [](TrueTime at) { return words_of(at); }));
   };
   for (const Evidence& one : step.clause)
-    if (!one.label.empty()) return with_gaps(one.label, one);
+    if (!one.label.empty())
+      return with_gaps(one.label, one) + (one.occurrence ? others_beside(run.trace, step.process, one.group) : "");
   const Evidence& first = step.clause.front();
   if (step.kind == CauseStep::Kind::deadline) return "lease expires";
+  // A partition of links that are cut already has no event.
+  if (step.fact == nullptr && first.event == FactKind::link_cut)
+    return with_gaps("partition lasts until {until}: {detail}", first);
   if (step.fact == nullptr) return short_label(first.detail);
   // These clauses are short, and have no time.
   if (step.fact->kind == FactKind::wall_clock_set || first.fact) return with_gaps(first.pattern, first);

@@ -91,7 +91,7 @@ Stretch stretch_of_election(const Recording& recording) {
   return {std::max<std::int64_t>(0, first - margin), std::min(recording.scene.end, last + margin)};
 }
 
-/// A band needs no room for its messages.
+/// A band needs no room for its messages, unless one of them is a step.
 Axis axis_of(const Recording& recording, Stretch stretch) {
   const Scene& scene = recording.scene;
   std::vector<std::int64_t> beats;
@@ -100,6 +100,8 @@ Axis axis_of(const Recording& recording, Stretch stretch) {
     const Fact& last = recording.fact(recording.fact_at(TrueTime(Duration(at))));
     if (last.at.ns() != at || scene.band_with(last.message) == no_band) beats.push_back(at);
   }
+  for (const CauseStep& step : recording.steps.steps) beats.push_back(step.at.ns());
+  std::sort(beats.begin(), beats.end());
   return Axis(Scale::compressed, stretch.begin, stretch.end, beats, scene.typical_flight);
 }
 
@@ -332,7 +334,8 @@ class Folder {
 
   template <class Same>
   bool are_same(const Track& a, const Track& b, Same same) const {
-    const std::int64_t tolerance = 10 * scene_.typical_flight;
+    // In the first moments of a run, a few round trips fill the picture.
+    const std::int64_t tolerance = std::min(10 * scene_.typical_flight, scene_.end / 20);
     const auto near = [&](std::int64_t x, std::int64_t y) {
       x = std::clamp(x, stretch_.begin, stretch_.end);
       y = std::clamp(y, stretch_.begin, stretch_.end);

@@ -262,9 +262,15 @@ void NarrationWriter::tell_losses() {
     add(*trip.lost, trip.from, Tone::world, text + '.', trip.sent_fact);
   };
   constexpr Duration pause = 5s;  // after that it is news again
-  for (const exports::Trip& trip : told_.story.trips) {
-    if (!trip.lost || trip.operation == no_operation || !shows(*trip.lost)) continue;
-    if (is_message(trip.operation) && !wire::op::all.has(trip.operation)) continue;
+  std::vector<const exports::Trip*> lost;
+  for (const exports::Trip& trip : told_.story.trips)
+    if (trip.lost && trip.operation != no_operation && shows(*trip.lost) &&
+        (!is_message(trip.operation) || wire::op::all.has(trip.operation)))
+      lost.push_back(&trip);
+  // A message that is sent again may be lost for good long after a later one.
+  std::stable_sort(lost.begin(), lost.end(), [](auto* a, auto* b) { return *a->lost < *b->lost; });
+  for (const exports::Trip* one : lost) {
+    const exports::Trip& trip = *one;
     const auto [row, is_new] = open.try_emplace({trip.from, trip.to, trip.is_reply}, Row{&trip, 0, *trip.lost});
     if (is_new) continue;
     if (*trip.lost - row->second.last > pause) {
