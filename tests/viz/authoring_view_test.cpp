@@ -23,6 +23,35 @@ TEST_CASE("teacher: a title and a name are typed, and saved in the open file") {
         Json::parse(with_replaced(with_replaced(expected, "alice", "Ada"), R"("pause": "alice")", R"("stop": "Ada")")));
 }
 
+TEST_CASE("teacher: Save includes the name that is being typed") {
+  enter_authors_folder();
+  Author user;
+  user.act("panel.editor");
+  user.tap("editor/section/names");
+  user.tap("editor/name/bob");
+  user.key("Ctrl+A");
+  ImGui::GetIO().AddInputCharactersUTF8("Ben");
+  user.frames(2);
+  user.key("Ctrl+S");
+  CHECK(Json::parse(on_disk("lecture.json")) == Json::parse(with_replaced(lecture_text, "bob", "Ben")));
+  CHECK_FALSE(user.model().has_unsaved_edits);
+}
+
+TEST_CASE("teacher: the faults of servers outlast a lock that has fewer, which warns of them") {
+  Author user(LOCKSTEP_SOURCE_DIR "/tests/program/causes/three-clocks.json");
+  const std::uint64_t digest = user.model().trace().digest();
+  const std::string saved = artefact("three-clocks-puzzle.json");
+  std::filesystem::remove(saved);
+  user.act("puzzle.save", saved);
+  CHECK(user.model().notice.find("your solution has 4 moves") != std::string::npos);
+  user.act("lock.set", "setnx");
+  CHECK(user.model().side_effect.find("were dropped") != std::string::npos);
+  user.act("lock.set", "etcd-mutex");
+  CHECK(user.model().side_effect.empty());
+  user.act("lock.set", "redlock");
+  CHECK(user.model().trace().digest() == digest);
+}
+
 TEST_CASE("teacher: a client repeats its steps, and values outlast a lock that has no use for them") {
   Author user("");
   user.act("scenario.new");

@@ -48,8 +48,10 @@ void allow_move(explore::Menu& menu, const FaultSpec& fault, const Scenario& sce
   same->bound = std::max(same->bound, item.bound);
 }
 
-/// Null: the violation needs no move.
-Json puzzle_with_goal(const picture::Recording& failing, Check goal, const std::string& title) {
+/// Nothing: the violation needs no move.
+std::optional<Edit> puzzle_with_goal(const picture::Recording& failing, Check goal, const std::string& title) {
+  constexpr std::size_t searched_moves_max = 2;  // of an exercise's max_faults
+  std::size_t moves = 0;
   Scenario solution = failing.scenario;
   solution.seed = failing.run.seed;
   Scenario start = solution;
@@ -61,21 +63,25 @@ Json puzzle_with_goal(const picture::Recording& failing, Check goal, const std::
     fault = move.value_or(original);
     if (move && (fault == original || reaches_goal(solution, goal))) {
       allow_move(menu, fault, solution);
+      moves += std::max<std::size_t>(fault.processes.size(), 1);
     } else {
       fault = original;
       start.faults.push_back(original);
     }
   }
-  if (menu.empty() || reaches_goal(start, goal)) return nullptr;
+  if (menu.empty() || reaches_goal(start, goal)) return std::nullopt;
   Json puzzle = {{"title", title},
                  {"goal", {{"sometimes", Json::array({lockstep::name_of(goal)})}}},
                  {"may_change", Json::array({"/faults"})},
                  {"fault_model", explore::menu_text(menu)},
-                 {"max_faults", solution.faults.size() - start.faults.size() > 1 ? 2 : 1}};
+                 {"max_faults", std::min(moves, searched_moves_max)}};
   start.title = title;
   start.is_counterexample = false;
   puzzle.update(short_form(to_json(start), start.file));  // without the texts, which tell the solution
-  return puzzle;
+  std::string note = "its goal: " + std::string(title_of(goal));
+  if (moves > searched_moves_max)
+    note += "; your solution has " + std::to_string(moves) + " moves, but a course's check searches only two";
+  return checked_edit(std::move(puzzle), std::move(note));
 }
 
 }  // namespace
@@ -88,8 +94,7 @@ Edit puzzle_from(const picture::Recording& failing, const std::string& title) {
   std::stable_partition(goals.begin(), goals.end(), is_about_data);  // the harm, if there was any
   try {
     for (const Check goal : goals)
-      if (Json puzzle = puzzle_with_goal(failing, goal, title); !puzzle.is_null())
-        return checked_edit(std::move(puzzle), "its goal: " + std::string(title_of(goal)));
+      if (std::optional<Edit> puzzle = puzzle_with_goal(failing, goal, title)) return std::move(*puzzle);
   } catch (const RunError& error) {
     return refused_edit(error.what());
   }

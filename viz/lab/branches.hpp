@@ -17,6 +17,7 @@ struct Branch {
   std::size_t depth = 0;
   std::string digest;  ///< of its run, once it has been run
   std::size_t violations = 0;
+  bool is_lock_change = false;  ///< from its parent
 };
 
 class Branches {
@@ -35,6 +36,10 @@ class Branches {
   void push(Json json, std::string label, std::string gesture = "");
   /// The gesture is over: the next push is a version of its own.
   void end_gesture() { gesture_.clear(); }
+
+  void note_lock_change() { nodes_[current_].is_lock_change = true; }
+  /// The last version on the way to the current one that is more than a change of the lock.
+  const Json& before_lock_changes() const;
 
   bool can_undo() const { return !nodes_.empty() && current_ != 0; }
   bool can_redo() const { return !nodes_.empty() && nodes_[current_].last_child != current_; }

@@ -229,14 +229,18 @@ void LabDesk::show_goal(bool on) {
 
 void LabDesk::choose_lock(Model& model, const std::string& name) {
   const std::shared_ptr<const grading::Exercise> exercise = has_scenario() ? reviewer_.exercise() : nullptr;
+  const std::size_t versions = branches_.nodes().size();
   apply(model, [&](const Json& scenario) {
     std::vector<const Json*> earlier;
     for (std::size_t branch = branches_.current(); branch != 0;) {
       branch = branches_.nodes()[branch].parent;
       earlier.insert(earlier.begin(), &branches_.nodes()[branch].json);
     }
-    return exercise ? with_lock_in_exercise(*exercise, scenario, name, model.is_editing, earlier) : with_lock(scenario, name, earlier);
+    if (exercise) return with_lock_in_exercise(*exercise, scenario, name, model.is_editing, earlier);
+    // A lock with fewer servers drops their faults, which the next one may need. An experiment has followed each change.
+    return with_lock(scenario.contains("experiment") ? scenario : branches_.before_lock_changes(), name, earlier);
   });
+  if (branches_.nodes().size() > versions) branches_.note_lock_change();
 }
 
 void LabDesk::edit(Json json, std::string label, std::string gesture) {

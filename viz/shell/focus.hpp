@@ -43,6 +43,10 @@ class Focus {
   void take(Chord chord);
   /// An empty name clears the focus.
   void set(const std::string& name, bool presses = false);
+  /// Ends the typing in a field of one line.
+  void leave_field() const {
+    if (!is_in_editor_) compat::stop_typing();
+  }
   /// Another screen is shown, so Tab starts at its top.
   void restart() { place_.reset(); }
 

@@ -4,6 +4,16 @@
 #include "viz/shell/app.hpp"
 
 namespace lockstep::viz {
+namespace {
+
+/// Such as Ctrl+S, unlike the shortcuts of a text field itself.
+bool is_command(Chord chord) {
+  constexpr std::string_view of_fields = "ACVXYZ";
+  return chord.modifiers.ctrl && chord.key >= letter('A') && chord.key <= letter('Z') &&
+         of_fields.find(static_cast<char>(chord.key)) == std::string_view::npos;
+}
+
+}  // namespace
 
 void App::tell_key(Chord chord) {
   keys_are_told_ = true;
@@ -31,6 +41,8 @@ std::vector<Chord> App::keys_of_frame() {
       marks_.focus.take(chord);
       break;
     }
+    // A field applies its text when it is left, which has to come before Save or Quit.
+    if (is_command(chord) && !model.has_dialog()) marks_.focus.leave_field();
     shortcuts.push_back(chord);
   }
   return shortcuts;

@@ -30,8 +30,13 @@ std::string side_effect_of_edit(const picture::Recording& before, const picture:
   constexpr std::size_t faults_max = 10;
   const std::vector<FaultSpec>& faults = after.scenario.faults;
   const LockOptions &old_lock = before.scenario.algorithm, &lock = after.scenario.algorithm;
-  if (const Algorithm* const row = find_algorithm(lock.name);
-      old_lock.name != lock.name && old_lock.ttl != lock.ttl && row != nullptr && row->uses("ttl") && !faults.empty())
+  if (old_lock.name != lock.name && faults.size() < before.scenario.faults.size())
+    return "Faults that do not fit this lock were dropped; Undo brings them back";
+  const auto has_ttl = [](const LockOptions& one) {
+    const Algorithm* const row = find_algorithm(one.name);
+    return row != nullptr && row->uses("ttl");
+  };
+  if (old_lock.name != lock.name && old_lock.ttl != lock.ttl && has_ttl(old_lock) && has_ttl(lock) && !faults.empty())
     return "The TTL has changed with the lock, to " + exports::short_length(lock.ttl);
   // Another lock has other steps anyway.
   if (faults != before.scenario.faults || old_lock.name != lock.name || old_lock.extension != lock.extension ||
