@@ -204,6 +204,21 @@ TEST_CASE("figure: a server that gets its key later keeps its own lane while the
   CHECK(std::ranges::max(begun->folding.stands_for) == 3);
 }
 
+TEST_CASE("figure: a request names its sender on another lane, and its reply may still come") {
+  FigureReader reader;
+  reader.open(LOCKSTEP_SOURCE_DIR "/tests/program/causes/third-client.json");
+  const RecordingPtr whole = reader.model().recording;
+  reader.show(picture::run_until(*whole, whole->steps.steps.at(3).at));
+  CHECK(reader.text_with("write: no reply yet") != nullptr);
+
+  reader.open(catalogue("redlock-restart-without-persistence"));
+  const Primitive* label = reader.text_with("SET NX PX: 3 of 5 OK");
+  REQUIRE(label != nullptr);
+  REQUIRE(label->area.top >
+          reader.app().marks().find("lane/alice")->area.bottom - reader.app().timeline().area().top - 8);
+  CHECK(reader.figure().sheet.words_of(*label).starts_with("alice's "));
+}
+
 TEST_CASE("figure: a key that survives a failover is not called lost, and outlives its holder") {
   FigureReader reader;
   reader.app().model.is_editing = true;

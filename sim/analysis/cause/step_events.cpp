@@ -152,9 +152,8 @@ class EventFinder {
     while (records.size() > 1 && (run_.is_replicated() || records.back().first->at > violation_.at)) records.pop_back();
     const auto [last, key] = records.back();
     const bool is_late = last->at - key->life.end > unstated_shift_max;
-    Evidence found{.pattern = is_late
-                                  ? "{group} found {who}'s key expired {detail} {at}, {length} after its TTL had ended"
-                                  : "{group} found {who}'s key expired {detail} {at}",
+    Evidence found{.pattern = is_late ? "{group} found {who}'s key expired {detail} {at}, {length} after it had expired"
+                                      : "{group} found {who}'s key expired {detail} {at}",
                    .who = run_.owner_of(*key),
                    .at = last->at,
                    .length = last->at - key->life.end,

@@ -59,6 +59,8 @@ Requests requests_with(const exports::Story& story, MessageId message) {
 std::string reply_words(const Recording& recording, const exports::Exchange& request) {
   if (request.end == exports::Exchange::End::no_connection) return "no connection";
   if (request.end == exports::Exchange::End::timed_out) return "timeout";
+  if (request.end == exports::Exchange::End::cut_short && request.life.end >= recording.story.end)
+    return "no reply yet";
   if (request.end != exports::Exchange::End::answered || !request.reply) return "no reply";
   const Fact& reply = recording.fact(recording.story.trips[*request.reply].sent_fact);
   if (reply.extra != 0 || reply.outcome == Outcome::unknown) return "error";
@@ -141,12 +143,16 @@ void Painter::name_arrow(const Arrow& arrow, const std::string& words) {
   const float half = in_.metrics.height(Face::small) * 0.56F;
   const Colour colour = mixed(look_.ink, colour_of(from.process), 0.6);
   const int stops = std::clamp(static_cast<int>(std::fabs(end.y - start.y) / em(0.3F)), 2, 100);
+  const LaneBox& own = layout_.boxes[arrow.from];
+  const std::string with_sender = fmt::format("{}'s {}", name(from.process), words);
   for (const float on_bars_max : {0.1F, 2.0F})
     for (int i = 1; i < stops; ++i) {
       const float part = static_cast<float>(i) / static_cast<float>(stops);
       const Point at{start.x + (end.x - start.x) * part, start.y + (end.y - start.y) * part};
+      // On another lane it would be taken for that process's request.
+      const bool is_on_own_lane = own.top <= at.y && at.y <= own.bottom;
       if (share_on_bars({0, at.y - half, 0, at.y + half}) <= on_bars_max &&
-          label_near(at, {.top = at.y - half, .bottom = at.y + half}, words, colour))
+          label_near(at, {.top = at.y - half, .bottom = at.y + half}, is_on_own_lane ? words : with_sender, colour))
         return;
     }
 }
