@@ -11,6 +11,12 @@ namespace {
 
 using Catch::Matchers::ContainsSubstring;
 
+TEST_CASE("the TTL form: its advice names fields, not flags") {
+  CHECK(with_field_labels("10 times as long (--pause), or --pauses. Check --recover-within") ==
+        R"(10 times as long ("Pause duration"), or "Pause rate". Check "Recovery time limit")");
+  CHECK(with_field_labels("--json -- and --") == "--json -- and --");
+}
+
 TEST_CASE("the TTL form: a mistake, a dropped file, the answer, a timeline and the link") {
   Viewer viewer;
   const ChooseView& view = viewer.app().choose();

@@ -94,6 +94,17 @@ std::string details_of(const choose::FormAnswer& answer) {
 
 }  // namespace
 
+std::string with_field_labels(std::string text) {
+  for (std::size_t at = text.find("--"); at != std::string::npos; at = text.find("--", at + 1)) {
+    const std::size_t end = std::min(text.find_first_not_of("abcdefghijklmnopqrstuvwxyz-", at), text.size());
+    std::string key = text.substr(at + 2, end - at - 2);
+    std::replace(key.begin(), key.end(), '-', '_');
+    for (const choose::Field& field : choose::form_fields())
+      if (field.key == key) text.replace(at, end - at, '"' + field.label + '"');
+  }
+  return text;
+}
+
 void ChooseView::take_files(const std::vector<std::string>& paths) {
   notice_ = choose::take_files(form_, paths, hovered_file_field_).notice;
 }
@@ -168,7 +179,7 @@ void ChooseView::draw_field(Model& model, Ui& ui, const choose::Field& field) {
                                  .spoken = "Choices for " + field.label,
                                  .width = ImGui::GetFrameHeight()}))
     model.menu = "choices/" + field.key;
-  for (const std::string& problem : problems) ui.words(problem, Face::small, ui.look.danger_text);
+  for (const std::string& problem : problems) ui.words(with_field_labels(problem), Face::small, ui.look.danger_text);
   if (is_entered) ask();
 }
 
@@ -206,20 +217,20 @@ void ChooseView::draw_result(Model& model, Ui& ui) {
   if (asked_.values != form_.values)
     ui.words("The form has changed since this answer. Simulate again.", Face::strong, ui.look.danger_text);
   const choose::Advice& advice = answer_->advice;
-  for (const std::string& warning : advice.warnings) ui.words(warning, Face::text, ui.look.fault);
-  for (const choose::AnswerLine& line : advice.simulated) ui.words(line.label + ". " + line.text);
+  for (const std::string& warning : advice.warnings) ui.words(with_field_labels(warning), Face::text, ui.look.fault);
+  for (const choose::AnswerLine& line : advice.simulated) ui.words(line.label + ". " + with_field_labels(line.text));
   for (const choose::AnswerLine& line : advice.opening)
     if (&line == &advice.opening.front())
-      ui.words(line.text, Face::title, ui.look.ink);
+      ui.words(with_field_labels(line.text), Face::title, ui.look.ink);
     else
-      ui.words(line.label + ". " + line.text, Face::strong, ui.look.ink);
+      ui.words(line.label + ". " + with_field_labels(line.text), Face::strong, ui.look.ink);
   const bool has_symptom = answer_->system.symptom != choose::Symptom::none;
   if (!advice.causes.empty()) ui.heading(std::string(choose::causes_title(answer_->system)));
   for (const choose::PossibleCause& cause : advice.causes) {
     ui.words(choose::cause_sentence(cause), has_symptom ? Face::strong : Face::text, ui.look.ink);
     if (has_symptom) ui.words(fmt::format("Look for: {}\nFix: {}", cause.look_for, cause.fix));
   }
-  ui.words(fmt::format("{}", fmt::join(advice.caveats, " ")));
+  ui.words(with_field_labels(fmt::format("{}", fmt::join(advice.caveats, " "))));
   if (button(ui, "choose/link", "Copy link", asked_.values == form_.values)) {
     ImGui::SetClipboardText(answer_->link.fragment.c_str());
     notice_ = answer_->link.note;
@@ -232,14 +243,14 @@ void ChooseView::draw_result(Model& model, Ui& ui) {
     ImGui::SetClipboardText(fmt::format("{}\n", fmt::join(advice.settings, "\n")).c_str());
   ui.heading(fmt::format("Settings for {}", title_of(advice.findings.front().option)));
   for (const std::string& line : advice.settings) ui.words(line, Face::mono, ui.look.ink);
-  for (const std::string& note : advice.notes) ui.quiet(note);
+  for (const std::string& note : advice.notes) ui.quiet(with_field_labels(note));
   draw_causes(model, ui, answer_->causes);
   ui.heading("Against recovery time");
   draw_tradeoff(model, ui, *answer_);
   ui.heading("Your options, cheapest first");
   for (const choose::AdviceStep& step : advice.steps)
-    ui.words((step.is_advised ? "Advised. " : "\u2022 ") + step.text, step.is_advised ? Face::strong : Face::text,
-             ui.look.ink);
+    ui.words((step.is_advised ? "Advised. " : "\u2022 ") + with_field_labels(step.text),
+             step.is_advised ? Face::strong : Face::text, ui.look.ink);
   if (chip(ui, "choose/details", "Tables and assumptions", shows_details_)) shows_details_ = !shows_details_;
   if (!shows_details_) return;
   const WithFace mono(ui.fonts, Face::mono);

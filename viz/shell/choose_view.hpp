@@ -13,6 +13,9 @@
 
 namespace lockstep::viz {
 
+/// The advice names the flags of `lockstep choose`, such as --pause. A form has fields in their place.
+std::string with_field_labels(std::string text);
+
 class ChooseView {
  public:
   /// Fills the form and asks.
