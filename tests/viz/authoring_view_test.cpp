@@ -46,10 +46,29 @@ TEST_CASE("teacher: the faults of servers outlast a lock that has fewer, which w
   CHECK(user.model().notice.find("your solution has 4 moves") != std::string::npos);
   user.act("lock.set", "setnx");
   CHECK(user.model().side_effect.find("were dropped") != std::string::npos);
+  user.act("scenario.title", "Another edit");
   user.act("lock.set", "etcd-mutex");
   CHECK(user.model().side_effect.empty());
   user.act("lock.set", "redlock");
   CHECK(user.model().trace().digest() == digest);
+  CHECK(user.scenario().title == "Another edit");
+
+  // With a fault of its own, the other lock's servers are the user's too. The size of the quorum stays.
+  for (const char* action : {"node.add", "node.add"}) user.act(action);
+  user.act("lock.set", "setnx");
+  user.act("fault.place", "pause ines 1s");
+  user.act("lock.set", "redlock");
+  CHECK(user.scenario().nodes.size() == 7);
+  CHECK(user.scenario().faults.back().kind == FaultKind::stop);
+}
+
+TEST_CASE("teacher: Save right after an edit takes its expectations from the new run") {
+  enter_authors_folder(with_replaced(lecture_text, "\"faults\"", R"("expect": {"never": ["deadlock"]}, "faults")"));
+  Author user;
+  REQUIRE(user.perform("lab.set", "/algorithm/ttl=5s"));
+  user.act("lab.save");
+  CHECK(Json::parse(on_disk("lecture.json")).at("expect").value("sometimes", Json()).dump().find("lost_update") !=
+        std::string::npos);
 }
 
 TEST_CASE("teacher: a client repeats its steps, and values outlast a lock that has no use for them") {
@@ -61,6 +80,9 @@ TEST_CASE("teacher: a client repeats its steps, and values outlast a lock that h
   };
   CHECK(grants_after("editor/repeat/forever") == 6);  // 3 s of work and 2 s of sleep, for 30 s
   CHECK(grants_after("editor/repeat/2") == 2);
+  REQUIRE(user.drag("lab/clients.alice.does.0.times", 0.5F, 0.75F, 47, 0));
+  user.settle();
+  CHECK(user.model().recording->story.holds.size() > 2);
   user.tap("editor/fencing/reads-and-writes");
   user.save_png(artefact("repeat.png"));
   CHECK(grants_after("editor/repeat/1") == 1);

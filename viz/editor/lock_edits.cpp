@@ -1,6 +1,7 @@
 #include "viz/editor/lock_edits.hpp"
 
 #include <algorithm>
+#include <array>
 #include <charconv>
 #include <utility>
 #include <vector>
@@ -95,12 +96,37 @@ void keep_users_values(const Json& values, const Algorithm& row, Json& scenario,
     note += "; it does not accept " + value.key() + ' ' + plain_words(value.value());
 }
 
+/// What a change of the lock may replace or drop, since it names servers.
+constexpr std::array server_parts = {"/nodes",           "/sentinels",     "/cluster",
+                                     "/algorithm/place", "/network/links", "/faults"};
+
+Json part_of(const Json& scenario, const Json::json_pointer& part) {
+  return scenario.contains(part) ? scenario[part] : Json();
+}
+
+void copy_servers(const Json& from, Json& to) {
+  for (const char* path : server_parts)
+    if (const Json::json_pointer part(path); from.contains(part))
+      to[part] = from[part];
+    else if (to.contains(part))
+      to[part.parent_pointer()].erase(part.back());
+}
+
+/// What a change of the lock takes from earlier versions.
+struct UsersChoices {
+  Json values = Json::object();  ///< of the lock's options
+  std::size_t quorum_nodes = 5;
+  const Json* servers = nullptr;
+};
+
 /// `options` is the new /algorithm, without what follows from the rest of the scenario.
-Edit switched_to(Json scenario, const Algorithm& row, Json options, std::string note, Json values = Json::object()) {
-  add_users_values(scenario, values);
+Edit switched_to(Json scenario, const Algorithm& row, Json options, std::string note, UsersChoices chosen = {}) {
+  add_users_values(scenario, chosen.values);
   const Algorithm* before = row_of_lock(scenario);
-  if (!fits_nodes(scenario, row) || (before != nullptr && before->majority != row.majority)) {
-    const int count = row.majority ? 5 : 1;
+  const Algorithm* lock_of_servers = chosen.servers != nullptr ? row_of_lock(*chosen.servers) : before;
+  if (chosen.servers != nullptr) copy_servers(*chosen.servers, scenario);
+  if (!fits_nodes(scenario, row) || (lock_of_servers != nullptr && lock_of_servers->majority != row.majority)) {
+    const std::size_t count = row.majority ? chosen.quorum_nodes : 1;
     if (scenario.contains("faults")) renumber_nodes(scenario["faults"], node_names(scenario));
     const Json old_nodes = service_in(scenario) == row.service ? scenario["nodes"] : Json();
     scenario["nodes"] = {{"service", row.service}, {"count", count}};
@@ -123,7 +149,7 @@ Edit switched_to(Json scenario, const Algorithm& row, Json options, std::string 
   Edit edit = pruned_edit(std::move(scenario), std::move(note));
   if (!edit.scenario) return edit;
   Json& next = *edit.scenario;
-  keep_users_values(values, row, next, edit.note);
+  keep_users_values(chosen.values, row, next, edit.note);
   // Long enough to see a lease of the lock's own TTL expire, unless that takes hours.
   const Duration ttl = row.defaults.ttl;
   if (!row.uses("ttl") || next["algorithm"].contains("ttl") || ttl > std::chrono::minutes(2) ||
@@ -135,12 +161,23 @@ Edit switched_to(Json scenario, const Algorithm& row, Json options, std::string 
 
 }  // namespace
 
-Edit with_lock(Json scenario, const std::string& name, const std::vector<const Json*>& earlier) {
+bool have_same_servers(const Json& one, const Json& other) {
+  return std::all_of(server_parts.begin(), server_parts.end(), [&](const char* path) {
+    return part_of(one, Json::json_pointer(path)) == part_of(other, Json::json_pointer(path));
+  });
+}
+
+Edit with_lock(Json scenario, const std::string& name, const std::vector<const Json*>& earlier, const Json* servers) {
   const Algorithm* row = find_algorithm(name);
   if (row == nullptr) return refused_edit("there is no lock \"" + name + "\"");
-  Json values = Json::object();
-  for (const Json* const version : earlier) add_users_values(*version, values);
-  return switched_to(std::move(scenario), *row, {{"name", name}}, name, std::move(values));
+  UsersChoices chosen{.servers = servers};
+  for (const Json* const version : earlier) {
+    add_users_values(*version, chosen.values);
+    if (version->contains("algorithm") && (*version)["algorithm"].is_object())
+      if (const Algorithm* own = row_of_lock(*version); own != nullptr && own->majority && fits_nodes(*version, *own))
+        chosen.quorum_nodes = node_names(*version).size();
+  }
+  return switched_to(std::move(scenario), *row, {{"name", name}}, name, std::move(chosen));
 }
 
 Edit with_lock_in_exercise(const grading::Exercise& exercise, Json scenario, const std::string& name, bool may_leave,

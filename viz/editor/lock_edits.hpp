@@ -12,7 +12,12 @@ namespace lockstep::viz {
 
 /// A built-in lock on its service. The TTL, fencing and each option that the user has set stay, if the lock has them.
 /// `earlier`: versions, oldest first, with the values that the present lock has no use for.
-Edit with_lock(Json scenario, const std::string& name, const std::vector<const Json*>& earlier = {});
+/// `servers`: a version whose servers, links and faults are taken instead, since the present lock may have dropped
+/// some.
+Edit with_lock(Json scenario, const std::string& name, const std::vector<const Json*>& earlier = {},
+               const Json* servers = nullptr);
+/// With their links and the faults.
+bool have_same_servers(const Json& one, const Json& other);
 /// The same, unless the exercise lets the lock be changed: then its run length, servers and stated options stay, and
 /// faults follow the lock's commands. A lock that needs other servers is refused, unless `may_leave` the exercise.
 Edit with_lock_in_exercise(const grading::Exercise& exercise, Json scenario, const std::string& name, bool may_leave,

@@ -24,12 +24,6 @@ void Branches::push(Json json, std::string label, std::string gesture) {
   nodes_[parent].last_child = current_;
 }
 
-const Json& Branches::before_lock_changes() const {
-  std::size_t branch = current_;
-  while (nodes_[branch].is_lock_change) branch = nodes_[branch].parent;
-  return nodes_[branch].json;
-}
-
 void Branches::undo() {
   if (!can_undo()) return;
   const std::size_t parent = nodes_[current_].parent;

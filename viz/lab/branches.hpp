@@ -38,8 +38,6 @@ class Branches {
   void end_gesture() { gesture_.clear(); }
 
   void note_lock_change() { nodes_[current_].is_lock_change = true; }
-  /// The last version on the way to the current one that is more than a change of the lock.
-  const Json& before_lock_changes() const;
 
   bool can_undo() const { return !nodes_.empty() && current_ != 0; }
   bool can_redo() const { return !nodes_.empty() && nodes_[current_].last_child != current_; }

@@ -167,6 +167,9 @@ class Collector {
       const double span = std::max(std::abs(then) * 3, 1000.0);
       parameter.low = std::max(-span, -1e6);
       parameter.high = std::min(span, 900e3);
+    } else if (key == "times" && parameter.pointer.find("/does/") != std::string::npos) {  // of a loop
+      parameter.low = 1;
+      parameter.high = std::max(10.0, then * 4);
     } else if (key == "times" || key == "alpha" || key == "sigma") {
       parameter.kind = ParameterKind::number;
       parameter.low = std::max(then / 20, 0.001);

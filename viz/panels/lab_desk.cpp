@@ -48,6 +48,7 @@ void LabDesk::begin(Model& model) {
   shown_branch_ = 0;
   pending_view_.reset();
   pending_version_.reset();
+  if (std::exchange(pending_save_, std::nullopt)) model.save_ends_document = false;
   if (!model.is_read_only()) return refresh(model);
   branches_ = {};
   parameters_.clear();
@@ -67,6 +68,10 @@ void LabDesk::stop(Model& model) {
     problems_.clear();
     if (model.has_run()) refresh(model);
     model.notice = "stopped; reverted to the version shown";
+    if (std::exchange(pending_save_, std::nullopt)) {
+      model.save_ends_document = false;
+      model.notice += ", and not saved";
+    }
   }
   if (seeds_.is_busy()) {
     seeds_.cancel();
@@ -109,6 +114,7 @@ void LabDesk::pump(Model& model) {
       pending_version_.reset();
     }
   }
+  if (pending_save_ && !runner_.is_pending()) save_scenario(model, *this, *std::exchange(pending_save_, std::nullopt));
   if (auto found = seeds_.take()) {
     search_ = *found;
     if (found->found) set_seed(*found->found);
@@ -227,6 +233,19 @@ void LabDesk::show_goal(bool on) {
   if (on && has_scenario()) reviewer_.ask_for_goal();
 }
 
+bool LabDesk::save_after_run(const std::string& file) {
+  if (runner_.is_pending()) pending_save_ = file;
+  return pending_save_.has_value();
+}
+
+/// The last version in which the user has changed the servers or faults, rather than a change of the lock.
+static const Json& version_with_own_servers(const Branches& branches) {
+  const std::vector<Branch>& all = branches.nodes();
+  std::size_t at = branches.current();
+  while (at != 0 && (all[at].is_lock_change || have_same_servers(all[at].json, all[all[at].parent].json))) at = all[at].parent;
+  return all[at].json;
+}
+
 void LabDesk::choose_lock(Model& model, const std::string& name) {
   const std::shared_ptr<const grading::Exercise> exercise = has_scenario() ? reviewer_.exercise() : nullptr;
   const std::size_t versions = branches_.nodes().size();
@@ -237,8 +256,8 @@ void LabDesk::choose_lock(Model& model, const std::string& name) {
       earlier.insert(earlier.begin(), &branches_.nodes()[branch].json);
     }
     if (exercise) return with_lock_in_exercise(*exercise, scenario, name, model.is_editing, earlier);
-    // A lock with fewer servers drops their faults, which the next one may need. An experiment has followed each change.
-    return with_lock(scenario.contains("experiment") ? scenario : branches_.before_lock_changes(), name, earlier);
+    // An experiment has followed each change of the servers.
+    return with_lock(scenario, name, earlier, scenario.contains("experiment") ? nullptr : &version_with_own_servers(branches_));
   });
   if (branches_.nodes().size() > versions) branches_.note_lock_change();
 }

@@ -88,6 +88,8 @@ class LabDesk {
   void show_goal(bool on);
   /// In an exercise that lets the lock be changed, this changes nothing that it forbids.
   void choose_lock(Model& model, const std::string& name);
+  /// False: no run is under way. Else it saves once that has finished, since the expectations come from it.
+  bool save_after_run(const std::string& file);
   /// Shows the grade's counterexample if it has one. Else searches, unless the exercise's fault model has been searched.
   void find_failure();
   void explain_failure();
@@ -142,6 +144,7 @@ class LabDesk {
   bool shows_goal_ = false, wants_counterexample_ = false;
   std::string notice_;
   std::optional<ViewFile> pending_view_;
+  std::optional<std::string> pending_save_;  // the argument of Save
   std::optional<Json> pending_version_;  // to be run once the previous one has run
 
   // Threads last: they end before what they were given goes.

@@ -98,6 +98,11 @@ void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
     model.notice = "nothing is open";
     return;
   }
+  // A script has `wait`, and a browser may block a download that no gesture starts.
+  if (model.edits_in_place() && lab.save_after_run(file)) {
+    model.notice = "saving when the run has finished";
+    return;
+  }
   const auto refuse = [&model](const std::string& reason) {
     model.notice = "not saved: " + reason;
     model.failed_write = {"Cannot save, since " + reason + '.', true};
