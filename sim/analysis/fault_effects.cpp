@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "sim/analysis/activity.hpp"
+#include "sim/analysis/programs.hpp"
 #include "sim/kernel/assert.hpp"
 
 namespace lockstep::analysis {
@@ -98,9 +99,12 @@ std::vector<FaultEffect> fault_effects(const Scenario& scenario, const Run& run,
     if (run.fault_begins[i] == TrueTime::max()) return FaultEffect::unfired;
     if (!done) done = end_of_activity(run);
     const bool is_late = run.fault_begins[i] > *done;
-    if (is_late && run.violations.empty()) return FaultEffect::late;
+    // Clients that loop are never done, so it may be this fault that has stopped them.
+    const bool may_have_stopped_them = is_late && has_endless_work(scenario);
+    if (is_late && run.violations.empty() && !may_have_stopped_them) return FaultEffect::late;
     if (i >= tested) return FaultEffect::untested;
-    if (!is_same_without(i, scenario, run, *done)) return FaultEffect::changed;
+    if (!is_same_without(i, scenario, run, may_have_stopped_them ? run.trace.end() : *done))
+      return FaultEffect::changed;
     return is_late ? FaultEffect::late : FaultEffect::none;
   };
   std::vector<FaultEffect> effects(scenario.faults.size());

@@ -120,6 +120,11 @@ std::optional<FinalOutage> excluded_clients(const Run& run) {
   return outage.clients.empty() ? std::nullopt : std::optional(outage);
 }
 
+bool has_recurring_fault(const Scenario& scenario) {
+  return std::any_of(scenario.faults.begin(), scenario.faults.end(),
+                     [](const FaultSpec& fault) { return fault.rate || fault.every; });
+}
+
 /// Without a client that wants it, a lock is never stuck, so no check reports that all work has ended.
 std::optional<FinalOutage> crashed_clients(const Scenario& scenario, const Run& run) {
   std::map<std::string_view, TrueTime> down_since;
@@ -138,9 +143,43 @@ std::optional<FinalOutage> crashed_clients(const Scenario& scenario, const Run& 
   }
   for (const Holding& hold : run.history.beliefs()) since = std::max(since, hold.end);  // of clients that do not loop
   const TrueTime end = run.trace.end();
-  if (end - since <= end.since_zero() / 2) return std::nullopt;
+  if (end - since <= end.since_zero() / 4 || has_recurring_fault(scenario)) return std::nullopt;
   outage.text = fmt::format("all clients that loop were down in the last {} of the run. Restart one, or spare it",
                             words_of(end - since));
+  return outage;
+}
+
+TimeSpan longest_time_without_grant(const Run& run) {
+  TimeSpan longest{};
+  TrueTime last{};
+  const auto note = [&](TrueTime grant) {
+    if (grant - last > longest.length()) longest = {last, grant};
+    last = grant;
+  };
+  for (const Holding& hold : run.history.beliefs()) note(hold.begin);
+  note(run.trace.end());
+  return longest;
+}
+
+/// Whatever the faults have hit, and also if the lock recovers: they have stopped all work for most of the run. A
+/// repetition without them tells that from a long sleep, or from a leader that keeps its lock.
+std::optional<FinalOutage> stopped_work(const Scenario& scenario, const Run& run, std::uint64_t events_max) {
+  const TimeSpan gap = longest_time_without_grant(run);
+  const Duration length = run.trace.end().since_zero();
+  if (gap.length() <= length / 2 || scenario.faults.empty() || run.history.beliefs().empty()) return std::nullopt;
+  try {
+    const Run healthy = lockstep::run(scenario, {.seed = run.seed,
+                                                 .until = length,
+                                                 .events_max = run.counters.events + events_max,
+                                                 .defers_digest = true,
+                                                 .fault_filter = [](const FaultOccurrence&) { return false; }});
+    if (longest_time_without_grant(healthy).length() > gap.length() / 4) return std::nullopt;
+  } catch (const RunError&) {
+    // Far busier without the faults, or broken: neither explains the gap.
+  }
+  FinalOutage outage{.text = fmt::format("the faults stopped all work: no client acquired a lock from {} to {}",
+                                         words_of(gap.begin), words_of(gap.end))};
+  for (const Acquisition& one : run.history.acquisitions()) outage.clients.emplace(run.trace.name_of(one.client));
   return outage;
 }
 
@@ -160,9 +199,7 @@ std::optional<FinalOutage> missed_jobs(const Run& run) {
 
 /// A run that ends well into an outage has not shown the recovery, unless its faults recur.
 bool ends_before_recovery(const StuckLock& stuck, const Scenario& scenario, const Run& run) {
-  const auto recurs = [](const FaultSpec& fault) { return fault.rate || fault.every; };
-  return has_endless_work(scenario) && !scenario.jobs &&
-         std::none_of(scenario.faults.begin(), scenario.faults.end(), recurs) &&
+  return has_endless_work(scenario) && !scenario.jobs && !has_recurring_fault(scenario) &&
          stuck.refused_until - stuck.begin > run.trace.end().since_zero() / 4;
 }
 
@@ -195,7 +232,8 @@ std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run
   if (scenario.jobs) return missed_jobs(run);  // one worker may win every job
   if (!has_endless_work(scenario)) return std::nullopt;
   if (std::optional<FinalOutage> outage = excluded_clients(run)) return outage;
-  return crashed_clients(scenario, run);
+  if (std::optional<FinalOutage> outage = crashed_clients(scenario, run)) return outage;
+  return stopped_work(scenario, run, events_max);
 }
 
 }  // namespace lockstep::analysis

@@ -15,7 +15,7 @@ struct FinalOutage {
 };
 
 /// Nothing if the lock is granted again within the bound of `stuck_lock`, which a longer run of at most `events_max`
-/// further events finds out, unless looping clients or workers have been shut out for much of the run.
+/// further events finds out, unless looping clients or workers have been shut out for much of the run, at any time.
 std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run, std::uint64_t events_max);
 
 }  // namespace lockstep::analysis

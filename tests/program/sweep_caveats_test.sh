@@ -50,6 +50,14 @@ has_caveat outage 'all clients that loop were down' --with '/faults=[{"at": "5s"
 status 1 "$lockstep" run busy.json --strict --with '/faults=[{"at": "5s", "crash": "w"}]'
 says out 'all clients that loop were down'
 status 0 "$lockstep" sweep busy.json --strict --with '/faults=[{"at": "5s", "crash": "w", "for": "3s"}]'
+status 1 "$lockstep" run busy.json --strict --with '/faults=[{"at": "20s", "crash": "w"}]'
+says out 'all clients that loop were down'
+if grep 'clients were done' out; then fail "it was the crash that stopped them"; fi
+# Most of the run is lost, although the lock recovers. A long sleep is no outage.
+for fault in '"crash": "n1"' '"pause": "w"'; do
+  has_caveat outage 'the faults stopped all work' --with "/faults=[{\"at\": \"3s\", $fault, \"for\": \"18s\"}]"
+done
+status 0 "$lockstep" run busy.json --strict --with '/populations/w/think=17s;/faults=[{"at": "16s", "crash": "n1", "for": "2s"}]'
 # The run ends before the paused holder's lease does.
 has_caveat ends_too_soon 'miss violations' \
   --with '/algorithm/ttl=90s;/faults=[{"when": {"client": "w-1", "acquired": "L", "nth": 14}, "pause": "w-1", "for": "100s"}];/bounds/stuck_lock=10min'
