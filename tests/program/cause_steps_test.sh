@@ -23,7 +23,7 @@ status 0 "$lockstep" export "$here/causes/two-partitions.json" --out partitions.
 says partitions.html "partition lasts until 36.275 s: n1 | disk"
 says partitions.html "is lost, and so is another one 1.1 s later"
 if grep "in the next -" partitions.html; then fail "the narration tells losses out of order"; fi
-tells third-client "omar's write at 5.511 s lost zoe's update" "5.511 s lost an update"
+tells third-client "ines deleted omar's key on n1.* zoe acquired the lock.* omar's write at 5.511 s lost zoe's update" "5.511 s lost an update"
 status 0 "$lockstep" export "$here/causes/three-clocks.json" --out clocks.svg
 says clocks.svg "clock jumps 5 s ahead, like n2"
 sed s/carol/Zoë/g "$here/causes/etcd-expiry.json" >names.json

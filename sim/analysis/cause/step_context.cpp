@@ -82,7 +82,9 @@ class StepContext {
       const auto harm = std::find_if(all.begin(), all.end(), [&](const Violation& one) {
         return one.check == check && is_theirs(run_.trace.facts()[one.fact]);
       });
-      if (harm != all.end()) add_write(*harm);
+      if (harm == all.end()) continue;
+      add_write(*harm);
+      add_third_client(*harm, all);
     }
     for (const Fact* refusal : run_.events(FactKind::store_rejected, {violation_.at, run_.story.end}))
       if (is_theirs(*refusal) && !store::op::tested.has(refusal->operation))
@@ -193,6 +195,25 @@ class StepContext {
     for (const Fact* refusal : run_.events(FactKind::refused, {violation_.at, violation_.at + 1s}))
       if (refusal->resource == violation_.resource && violation_.which != ViolationCase::unfinished)
         return add(*refusal, "{who} failed to acquire the lock at {at}", "fails to acquire");
+  }
+
+  /// A write may harm a client that is neither of the two holders: how that one came to have the lock.
+  void add_third_client(const Violation& harm, std::span<const Violation> all) {
+    const ProcessId third = harm.clients.back();
+    const Hold* hold = run_.last_grant(third, violation_.resource, harm.at);
+    if (hold == nullptr || hold->granted <= violation_.at ||
+        std::count(violation_.clients.begin(), violation_.clients.end(), third) > 0)
+      return;
+    add_grant(hold);
+    for (const Violation& one : all) {
+      const Fact& change = run_.trace.facts()[one.fact];
+      if (one.check != Check::foreign_release || one.resource != violation_.resource || one.at < violation_.at ||
+          one.at > hold->granted || change.kind != FactKind::key_deleted)
+        continue;
+      add(change, "{whom} deleted {detail}'s key on {who} at {at}");
+      found_.back().detail = run_.trace.name_of(one.clients.back());
+      return;
+    }
   }
 
   void add_write(const Violation& harm) {
