@@ -71,6 +71,20 @@ TEST_CASE("teacher: Save right after an edit takes its expectations from the new
         std::string::npos);
 }
 
+TEST_CASE("teacher: an expectation follows its client's new name, and is not kept for a client that is gone") {
+  enter_authors_folder(
+      with_replaced(lecture_text, "\"faults\"", R"("expect": {"numbers": {"first_grant.bob": "< 20s"}}, "faults")"));
+  Author user;
+  user.act("process.rename", "bob Ben");
+  user.act("lab.save");
+  CHECK_FALSE(user.is_asked());
+  CHECK(Json::parse(on_disk("lecture.json")).at("expect").at("numbers").contains("first_grant.Ben"));
+  user.act("client.remove", "Ben");
+  user.act("lab.save");
+  CHECK(user.is_asked());
+  CHECK_FALSE(user.shows("confirm/keep"));
+}
+
 TEST_CASE("teacher: a client repeats its steps, and values outlast a lock that has no use for them") {
   Author user("");
   user.act("scenario.new");

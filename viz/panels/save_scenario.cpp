@@ -55,12 +55,16 @@ WriteRequest request_for_scenario(const Model& model, const LabDesk& lab, const 
   if (request.files.empty()) return request;
   request.version = lab.branches().json();
   request.note = saved.note + (saved.note.empty() || request.note.empty() ? "" : "; ") + request.note;
-  if (const std::vector<std::string> dropped = dropped_expectations(original, saved.json);
-      is_in_place && !dropped.empty()) {
+  // An expectation follows a process that is renamed, which does not drop it.
+  const Json& edited = lab.branches().json();
+  const bool has_all = dropped_expectations(original, edited).size() == dropped_expectations(edited, original).size();
+  const Json& own = has_all ? edited : original;
+  if (const std::vector<std::string> dropped = dropped_expectations(own, saved.json); is_in_place && !dropped.empty()) {
     request.warnings.push_back(
         fmt::format("These expectations no longer hold, and will be dropped: {}.", fmt::join(dropped, ", ")));
-    scenario.edited["expect"] = original["expect"];
-    request.with_old_expectations = scenario_request(model.document, scenario).files.back().bytes;
+    scenario.edited["expect"] = own["expect"];
+    if (!editors_form(scenario.edited, lab.file()).is_null())  // they may name a client that is gone
+      request.with_old_expectations = scenario_request(model.document, scenario).files.back().bytes;
   }
   return request;
 }
