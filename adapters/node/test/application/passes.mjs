@@ -3,10 +3,13 @@ import assert from "node:assert/strict";
 import { after, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
 import fakes from "./fakes.js";
-import { greeting, redis } from "./service.mjs";
+import { greeting, heartbeat, redis } from "./service.mjs";
 
 const races = { faults: "", maxRuns: 10 };
-after(() => redis.quit());
+after(() => {
+  clearInterval(heartbeat);
+  return redis.quit();
+});
 
 describe("ordinary tests", () => {
   assert.equal(process.env.LOCKSTEP_TEST, undefined);

@@ -3,4 +3,4 @@ import { createClient } from "redis-6";
 
 export const redis = await createClient({ url: process.env.REDIS_URL }).connect();
 export const greeting = await redis.get("greeting");
-setInterval(() => redis.incr("beats"), 1000);
+export const heartbeat = setInterval(() => redis.incr("beats"), 1000);
