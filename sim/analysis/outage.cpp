@@ -161,22 +161,24 @@ TimeSpan longest_time_without_grant(const Run& run) {
   return longest;
 }
 
+Duration usual_time_without_grant(const Scenario& scenario, const Run& run, std::uint64_t events_max) try {
+  const Run healthy = lockstep::run(scenario, {.seed = run.seed,
+                                               .until = run.trace.end().since_zero(),
+                                               .events_max = run.counters.events + events_max,
+                                               .defers_digest = true,
+                                               .fault_filter = [](const FaultOccurrence&) { return false; }});
+  return longest_time_without_grant(healthy).length();
+} catch (const RunError&) {
+  return 0s;  // far busier without the faults, or broken: neither explains a gap
+}
+
 /// Whatever the faults have hit, and also if the lock recovers: they have stopped all work for most of the run. A
 /// repetition without them tells that from a long sleep, or from a leader that keeps its lock.
 std::optional<FinalOutage> stopped_work(const Scenario& scenario, const Run& run, std::uint64_t events_max) {
   const TimeSpan gap = longest_time_without_grant(run);
   const Duration length = run.trace.end().since_zero();
   if (gap.length() <= length / 2 || scenario.faults.empty() || run.history.beliefs().empty()) return std::nullopt;
-  try {
-    const Run healthy = lockstep::run(scenario, {.seed = run.seed,
-                                                 .until = length,
-                                                 .events_max = run.counters.events + events_max,
-                                                 .defers_digest = true,
-                                                 .fault_filter = [](const FaultOccurrence&) { return false; }});
-    if (longest_time_without_grant(healthy).length() > gap.length() / 4) return std::nullopt;
-  } catch (const RunError&) {
-    // Far busier without the faults, or broken: neither explains the gap.
-  }
+  if (usual_time_without_grant(scenario, run, events_max) > gap.length() / 4) return std::nullopt;
   FinalOutage outage{.text = fmt::format("the faults stopped all work: no client acquired a lock from {} to {}",
                                          words_of(gap.begin), words_of(gap.end))};
   for (const Acquisition& one : run.history.acquisitions()) outage.clients.emplace(run.trace.name_of(one.client));

@@ -133,7 +133,9 @@ void check_generated_causes(int runs, std::size_t mechanisms_min) {
     CHECK(cause.fault_test == FaultTest::minimal);
     const Json reported = reported_cause(done, violation, cause);
     CAPTURE(reported.dump(1));
-    CHECK(CauseOracle(*scenario, done, violation).check_steps(reported) == CauseOracle::Objections());
+    const CauseOracle::Objections against_steps = CauseOracle(*scenario, done, violation).check_steps(reported);
+    CAPTURE(against_steps);
+    CHECK(against_steps.empty());
     services.emplace(service_of(*scenario).name);
     mechanisms.insert(cause.mechanism);
     const auto count = [&](auto matches) {
