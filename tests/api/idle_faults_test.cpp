@@ -84,9 +84,15 @@ TEST_CASE("deleting an idle fault changes nothing for the clients, and the advis
     const bool has_holder = !holds.empty() && holds.back().end == whole.trace.end();
     if (has_holder) continue;
     if (is_stuck_at_end) CHECK(outage.has_value());
-    // Otherwise it names clients that were shut out, at least for the last quarter of the run.
+    // Otherwise it names clients that were shut out: all for half of the run, or some for its last quarter.
     if (is_stuck_at_end || !outage) continue;
     CHECK((outage->duration_needed == 0s && !outage->clients.empty()));
+    const auto is_half_apart = [&whole](const Holding& one, const Holding& next) {
+      return next.begin - one.begin > whole.trace.end().since_zero() / 2;
+    };
+    if (!holds.empty() && (holds.front().begin.ns() > whole.trace.end().ns() / 2 ||
+                           std::adjacent_find(holds.begin(), holds.end(), is_half_apart) != holds.end()))
+      continue;
     for (const Holding& hold : holds)
       if (hold.begin.ns() > whole.trace.end().ns() / 4 * 3)
         CHECK_FALSE(outage->clients.contains(std::string(whole.trace.name_of(hold.client))));

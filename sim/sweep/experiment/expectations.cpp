@@ -80,7 +80,10 @@ Judged judge_point(const SweepReport& report, std::size_t point, const Experimen
     return {"", Outcome::undecided, fmt::format("only {} of {} runs are done", figures.runs, report.plan.runs)};
   const std::optional<std::size_t> tested =
       expected.kind == Kind::number ? check_behind(report.points[point].questions.at(question).metric) : expected.hit;
-  if (counts_only_grants(expected.bound) && figures.unserved > 0 && figures.refusals == 0)
+  // A wait that every run has is a caveat of its own, which names the clients as `run` does.
+  const bool is_named = std::any_of(figures.evidence.common.begin(), figures.evidence.common.end(),
+                                    [](const auto& one) { return one.kind == CaveatKind::still_waiting; });
+  if (counts_only_grants(expected.bound) && figures.unserved > 0 && figures.refusals == 0 && !is_named)
     return {"", Outcome::not_exercised,
             fmt::format("in {} of {} runs a client never got the lock, and its wait may yet exceed the bound",
                         figures.unserved, figures.runs)};
