@@ -71,7 +71,7 @@ CaveatNames require_agreement(const Json& file) {
   CaveatNames of_sweep = names_in(sweep.line.at("all_caveats"));
   if (const Json& never = sweep.line.at("expectations").at(0);
       never.at("result") == "not exercised" && never.at("intended") == false)
-    of_sweep.insert("not_exercised:mutual_exclusion");
+    of_sweep.insert(never.at("caveat").get<std::string>());
   CHECK(of_sweep == caveats);
   CHECK(sweep.status == single.status);
   CHECK((sweep.line.at("checks").at("any").at("runs") == 1) == is_violated);
@@ -94,7 +94,9 @@ CaveatNames require_agreement(const Json& file) {
 /// Returns the kinds of caveat that occurred, and "" for none.
 CaveatNames agree_on_generated_files(std::uint64_t count) {
   CaveatNames kinds;
-  for (std::uint64_t seed = 1; seed <= count; ++seed) {
+  std::set<std::uint64_t> seeds = {235, 480, 1449};  // these end just before two holders
+  for (std::uint64_t seed = 1; seed <= count; ++seed) seeds.insert(seed);
+  for (const std::uint64_t seed : seeds) {
     Json file = generated_scenario(seed);
     file["expect"] = {{"never", {"two_holders"}}, {"numbers", {{"acquire_latency.max", "< 15s"}}}};
     file["experiment"] = {{"runs", 1}, {"expect", file["expect"]}};

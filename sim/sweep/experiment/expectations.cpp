@@ -100,7 +100,9 @@ Judged judge_point(const SweepReport& report, std::size_t point, const Experimen
       return {"", Outcome::not_exercised, fmt::format("{}, but in {} more after their end", seen, more)};
   }
   const std::string why = why_not_exercised(report, point, *tested);
-  return {"", why.empty() ? Outcome::held : Outcome::not_exercised, why};
+  Judged judged{"", why.empty() ? Outcome::held : Outcome::not_exercised, why};
+  if (!why.empty() && ends_too_soon(report, point, *tested)) judged.caveat = {CaveatKind::ends_too_soon};
+  return judged;
 }
 
 Judged judge_points(const SweepReport& report, const std::vector<std::size_t>& points,
@@ -121,6 +123,8 @@ Judged judge_points(const SweepReport& report, const std::vector<std::size_t>& p
   for (const std::size_t point : points) {
     Judged one = judge_point(report, point, expected, question);
     if (one.outcome == worst.outcome) ++others;
+    // Declaring an early end must not excuse a point that has another reason.
+    if (one.outcome == worst.outcome && one.caveat.kind != worst.caveat.kind) worst.caveat = {};
     if (one.outcome <= worst.outcome) continue;
     worst = std::move(one);
     others = 0;
@@ -130,6 +134,18 @@ Judged judge_points(const SweepReport& report, const std::vector<std::size_t>& p
     worst.found +=
         fmt::format("; also {} at {} more {}", name_of(worst.outcome), others, others == 1 ? "point" : "points");
   return worst;
+}
+
+/// An early end has the name that `run` gives it, but the expectation's own name declares it too.
+void name_caveat(const SweepReport& report, const std::vector<std::size_t>& points,
+                 const ExperimentExpectation& expected, Judged& judged) {
+  const IntendedCaveat own{expected.kind == Kind::probability ? CaveatKind::inconclusive : CaveatKind::not_exercised,
+                           expected.hit == any_check || expected.hit == data_check ? "" : hit_name(expected.hit)};
+  if (judged.caveat.kind != CaveatKind::ends_too_soon) judged.caveat = own;
+  if (judged.outcome != Outcome::not_exercised) return;
+  const Expectations expect = own_expectations(report, points.front());
+  judged.is_intended = analysis::is_declared(expect, own.kind, own.subject) ||
+                       analysis::is_declared(expect, judged.caveat.kind, judged.caveat.subject);
 }
 
 }  // namespace
@@ -156,11 +172,7 @@ std::vector<Judged> judge(const SweepReport& report) {
       const std::size_t question = report.points.front().questions.size() - static_cast<std::size_t>(from_end);
       Judged& judged = all.emplace_back(judge_points(report, points, expected, question));
       judged.text = (variant.empty() ? "" : variant + ": ") + text_of(expected, report.plan);
-      judged.caveat = {expected.kind == Kind::probability ? CaveatKind::inconclusive : CaveatKind::not_exercised,
-                       expected.hit == any_check || expected.hit == data_check ? "" : hit_name(expected.hit)};
-      judged.is_intended =
-          judged.outcome == Outcome::not_exercised &&
-          analysis::is_declared(own_expectations(report, points.front()), judged.caveat.kind, judged.caveat.subject);
+      name_caveat(report, points, expected, judged);
       judged.points = std::move(points);
     }
   return all;

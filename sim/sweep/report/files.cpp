@@ -54,7 +54,8 @@ void add_experiment(const SweepReport& report, std::size_t point, const std::vec
   line["expectations"] = Json::array();
   for (const experiment::Judged& one : judged)
     if (std::binary_search(one.points.begin(), one.points.end(), point))
-      line["expectations"].push_back({{"text", one.text}, {"result", name_of(one.outcome)}, {"found", one.found}, {"intended", one.is_intended}});
+      line["expectations"].push_back({{"text", one.text}, {"result", name_of(one.outcome)}, {"found", one.found}, {"intended", one.is_intended},
+                                      {"caveat", one.outcome == experiment::Judged::Outcome::not_exercised ? Json(declaration_of(one.caveat)) : Json()}});
 }
 
 }  // namespace
