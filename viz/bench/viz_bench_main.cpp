@@ -139,7 +139,7 @@ void time_stage(const std::string& name) {
 int main(int argc, char** argv) {
   if (argc > 1 && std::string(argv[1]) == "stage") {
     for (const char* name : {"redlock-pause-after-check", "redlock-calm", "raft-calm", "cache-stampede", "flash-sale-blind-del"})
-      time_stage(name);
+      if (argc == 2 || std::string(argv[2]) == name) time_stage(name);
     return 0;
   }
   const int seconds = argc > 1 ? std::atoi(argv[1]) : 20;

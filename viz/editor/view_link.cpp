@@ -32,7 +32,7 @@ static std::string named_file_with_experiment(const Json& scenario) {
 }
 
 EncodedLink link_of(const ViewFile& view, Json original, const std::string& file, const std::string& catalogue) {
-  Json json = Json::parse(text_of(view));
+  Json json = json_of(view);
   std::error_code error;
   original.erase("answer");
   if (std::filesystem::equivalent(story_named(stem_of(file), catalogue).value_or(""), file, error))

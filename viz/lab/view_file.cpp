@@ -34,7 +34,7 @@ ViewFile::Position place_of(const Json& json) {
 
 }  // namespace
 
-std::string text_of(const ViewFile& view) {
+Json json_of(const ViewFile& view) {
   Json json{{"lockstep_view", 1}, {"scenario", view.scenario}};
   if (!view.overrides.empty()) json["overrides"] = view.overrides;
   if (view.before) json["before"] = *view.before;
@@ -58,8 +58,10 @@ std::string text_of(const ViewFile& view) {
   if (view.range) json["range"] = *view.range;
   for (std::size_t i = 0; i < view.bookmarks.size(); ++i)
     if (view.bookmarks[i]) json["bookmarks"][std::to_string(i)] = json_of(*view.bookmarks[i]);
-  return file_text(json);
+  return json;
 }
+
+std::string text_of(const ViewFile& view) { return file_text(json_of(view)); }
 
 ReadView read_view(std::string_view text) {
   const Json json = Json::parse(text, nullptr, false);

@@ -45,6 +45,7 @@ struct ViewFile {
   friend bool operator==(const ViewFile&, const ViewFile&) = default;
 };
 
+Json json_of(const ViewFile& view);
 std::string text_of(const ViewFile& view);
 
 struct ReadView {

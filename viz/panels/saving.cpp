@@ -100,7 +100,7 @@ std::string draft_of(Model& model, const LabDesk& lab) {
   if (!has_threads)  // the address bar keeps it
     if (const EncodedLink link = link_of(view, linked_scenario(model, lab), lab.file(), model.catalogue); link.fragment) return *link.fragment;
   if (!model.document.source.empty()) view.scenario = model.document.source;
-  Draft draft{model.document, lab.file(), lab.branches().root(), Json::parse(text_of(view)),
+  Draft draft{model.document, lab.file(), lab.branches().root(), json_of(view),
               fmt::format("{}", fmt::join(describe_edits(model.document.saved, lab.branches().json()), "; "))};
   draft.document.name = view.name;
   return line_of_draft(draft);

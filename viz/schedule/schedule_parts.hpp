@@ -4,6 +4,7 @@
 #include "sim/teach/stage/stage.hpp"
 #include "viz/schedule/schedule_desk.hpp"
 #include "viz/shell/panel.hpp"
+#include "viz/shell/sheet_mesh.hpp"
 
 namespace lockstep::viz {
 
@@ -18,6 +19,7 @@ class ScheduleStage {
 
   std::tuple<RecordingPtr, TrueTime, std::array<float, 4>, Theme> painted_for_;
   Sheet boxes_;
+  SheetMesh mesh_;
   std::optional<stage::Stage> drawn_;
 };
 

@@ -87,6 +87,7 @@ void ScheduleStage::paint_boxes(const ScheduleDesk& desk, const Ui& ui, const Ar
   const std::tuple now(run.recording, at, std::array{area.left, area.top, area.right, area.bottom}, ui.look.theme);
   if (std::exchange(painted_for_, now) == now) return;
   boxes_.clear();
+  mesh_.clear();
   const stage::Transition still = run.still({at, run.recording->fact_at(at)});
   drawn_ = stage::draw_stage(boxes_, {.transition = still,
                                       .area = area,
@@ -146,7 +147,7 @@ void ScheduleStage::draw(ScheduleDesk& desk, Ui& ui, const Area& area) {
         (drawn.layout.boxes[box].contains(pointer) && ImGui::IsMouseReleased(ImGuiMouseButton_Right)))
       ui.ask("hand.open", fmt::format("{} {}", now.at.ns(), name));
   }
-  draw_sheet(boxes_, *ImGui::GetWindowDrawList(), {}, ui.fonts);
+  mesh_.draw(boxes_, *ImGui::GetWindowDrawList(), {}, ui.fonts);
   draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
 }
 

@@ -18,13 +18,24 @@
 
 namespace lockstep::viz {
 
+/// In a text that wrapped() has broken into lines. It keeps a number and its unit together.
+static bool has_long_word(std::string_view text, const FontMetrics& metrics, Face face, float wide) {
+  for (std::size_t begin = 0; begin < text.size();) {
+    const std::string_view line = text.substr(begin, text.find('\n', begin) - begin);
+    if (line.find(' ') == line.rfind(' ') && metrics.width(face, line) > wide) return true;
+    begin += line.size() + 1;
+  }
+  return false;
+}
+
 void Ui::words(std::string_view all, Face face, Colour colour) const {
   if (transcript != nullptr) transcript->append(all).push_back('\n');
   const WithFace with(fonts, face);
   const float wide = wrap_at > 0 ? wrap_at : ImGui::GetContentRegionAvail().x;
   const std::string text = fonts.drawable(wrapped(all, metrics, face, std::max(wide, em(2))));
   ImGui::PushStyleColor(ImGuiCol_Text, vec(colour));
-  ImGui::PushTextWrapPos(wrap_at > 0 ? ImGui::GetCursorPosX() + wrap_at : 0);
+  // Dear ImGui wraps slowly, so it only breaks a word that is longer than a line.
+  ImGui::PushTextWrapPos(!has_long_word(text, metrics, face, wide) ? -1 : wrap_at > 0 ? ImGui::GetCursorPosX() + wrap_at : 0);
   ImGui::TextUnformatted(text.data(), text.data() + text.size());
   ImGui::PopTextWrapPos();
   ImGui::PopStyleColor();

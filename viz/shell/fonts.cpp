@@ -27,6 +27,8 @@ bool Fonts::add_glyphs(ImGuiIO& io) {
 }
 
 void Fonts::load(ImGuiIO& io) {
+  static int atlases = 0;  // of all Fonts, since a new scale replaces them
+  atlas_version_ = ++atlases;
   const FontFiles& files = files_;
   for (int i = 0; i < face_count; ++i) {
     const Face face = static_cast<Face>(i);

@@ -31,6 +31,7 @@ class Fonts {
   bool lacks_glyphs() const { return extra_->has_requests(); }
   /// Between two frames. True: the atlas is new, and so must its texture be.
   bool add_glyphs(ImGuiIO& io);
+  int atlas_version() const { return atlas_version_; }
 
   ImFont* of(Face face) const { return faces_[static_cast<std::size_t>(face)]; }
   float size(Face face) const { return sizes_[static_cast<std::size_t>(face)]; }
@@ -49,6 +50,7 @@ class Fonts {
   FontFiles files_;
   FontMetrics asked_;
   float scale_ = asked_.em() / 16;
+  int atlas_version_ = 0;
   std::array<ImFont*, 2> for_lessons_{};  // regular and strong
   std::shared_ptr<ExtraGlyphs> extra_ = std::make_shared<ExtraGlyphs>();  // shared with enlarged copies
   std::array<ImFont*, face_count> faces_{};

@@ -39,9 +39,14 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
   std::optional<PaintedFor> now;
   if (model.steps_by_hand && model.hides_end() && !ImGui::IsAnyMouseDown())
     now = {model.version, model.view, input.width, input.height, input.scroll, model.theme, input.details, input.folding, model.cursor.at, pointed_at_};
-  if (!now || now != painted_for_) picture_ = paint_timeline(input);
+  if (!now || now != painted_for_) {
+    picture_ = paint_timeline(input);
+    mesh_.clear();
+  }
   painted_for_ = ui.fonts.lacks_glyphs() ? std::nullopt : now;
-  primitives_ = draw_sheet(picture_.sheet, *ImGui::GetWindowDrawList(), {area.left, area.top}, ui.fonts);
+  const Point origin{area.left, area.top};
+  ImDrawList& list = *ImGui::GetWindowDrawList();
+  primitives_ = now ? mesh_.draw(picture_.sheet, list, origin, ui.fonts) : draw_sheet(picture_.sheet, list, origin, ui.fonts);
   ImGui::SetCursorScreenPos({area.left, area.top});
   ImGui::InvisibleButton("timeline", {area.width(), area.height()},
                          ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight);
@@ -68,7 +73,7 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
         ui.focus().add({"lane/" + name, "Faults of " + name, label.grown(-2)}).is_pressed)
       ui.ask("hand.open", fmt::format("{} {}", model.cursor.at.ns(), name));
   }
-  const Point origin{area.left, area.top}, pointer{ImGui::GetIO().MousePos.x - area.left, ImGui::GetIO().MousePos.y - area.top};
+  const Point pointer{ImGui::GetIO().MousePos.x - area.left, ImGui::GetIO().MousePos.y - area.top};
   if (fault_handles_.draw(model, ui, picture_.layout, picture_.hits, origin, !message_handles_.covers(pointer)) ||
       message_handles_.draw(model, ui, picture_, origin, !fault_handles_.is_pointed_at()))
     drag_ = Drag::none;

@@ -8,6 +8,7 @@
 #include "viz/shell/fault_handles.hpp"
 #include "viz/shell/message_handles.hpp"
 #include "viz/shell/panel.hpp"
+#include "viz/shell/sheet_mesh.hpp"
 #include "viz/story/picture_names.hpp"
 
 namespace lockstep::viz {
@@ -32,6 +33,7 @@ class TimelineView {
   using PaintedFor = std::tuple<std::uint64_t, View, float, float, float, Theme, bool, const Folding*, TrueTime, MessageId>;
 
   TimelinePicture picture_;
+  SheetMesh mesh_;
   std::optional<PaintedFor> painted_for_;
   FaultHandles fault_handles_;
   MessageHandles message_handles_;

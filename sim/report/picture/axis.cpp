@@ -119,6 +119,7 @@ std::int64_t round_step(double least) {
 /// The first knot, but for the outermost two, whose key is at least `value`; else the last.
 template <class Key>
 std::size_t Axis::knot_after(double value, Key key) const {
+  if (knots_.size() == 2) return 1;
   std::size_t from = 1, to = knots_.size() - 1;
   const auto is_before = [key](const Knot& knot, double v) { return knot.*key < v; };
   if (!coarse_.empty()) {

@@ -220,6 +220,7 @@ class Painter {
   std::vector<StepMark> steps_;
   std::vector<const Arrow*> step_arrows_;
   std::vector<std::size_t> labelled_;  // facts that need no further label
+  mutable std::vector<std::optional<bool>> open_bands_;  // is_open() is asked for each of their messages
   std::vector<Area> bar_rows_;         // of the lanes on the screen
 };
 

@@ -7,10 +7,13 @@ namespace lockstep::picture {
 
 bool Painter::is_open(std::uint32_t band) const {
   if (in_.details || (in_.selected && scene_.band_with(in_.recording.fact(*in_.selected).message) == band)) return true;
+  open_bands_.resize(scene_.bands.size());
+  if (const std::optional<bool> known = open_bands_[band]) return *known;
   const std::vector<std::uint32_t>& attempts = scene_.bands[band].attempts;
   const float wide = x(in_.recording.fact(attempts.back()).at.ns()) - x(in_.recording.fact(attempts.front()).at.ns());
   // Zoomed into it, and far enough to tell its arrows apart.
-  return in_.every_message && wide > layout_.plot.width() && wide > em(2) * static_cast<float>(attempts.size());
+  return open_bands_[band].emplace(in_.every_message && wide > layout_.plot.width() &&
+                                   wide > em(2) * static_cast<float>(attempts.size()));
 }
 
 bool Painter::is_in_closed_band(MessageId message) const {

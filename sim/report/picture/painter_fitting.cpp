@@ -22,12 +22,20 @@ struct LinkArrows {
 void Painter::paint_fitting_messages(std::size_t first, std::size_t last, std::int64_t from) {
   // Of those on one spot, the last request is drawn.
   std::vector<const Arrow*> candidates;
-  for (std::size_t i = last; i-- > first && last - i <= 20 * candidates_max;) {
-    if (scene_.arrows[i].arrived >= from && is_between_shown_lanes(scene_.arrows[i]) &&
-        !is_in_closed_band(in_.recording.story.trips[scene_.arrows[i].trip].message))
-      candidates.push_back(&scene_.arrows[i]);
-    if (candidates.size() > candidates_max) return;
-  }
+  const auto gather = [&](std::size_t stride, std::size_t most) {
+    candidates.clear();
+    for (std::size_t back = 1; back <= std::min(last - first, 20 * candidates_max); back += stride) {
+      const Arrow& arrow = scene_.arrows[last - back];
+      if (arrow.arrived >= from && is_between_shown_lanes(arrow) &&
+          !is_in_closed_band(in_.recording.story.trips[arrow.trip].message))
+        candidates.push_back(&arrow);
+      if (candidates.size() > most) return false;
+    }
+    return true;
+  };
+  // A sample tells cheaply that there are far too many. Its stride is prime, since messages come in rounds.
+  constexpr std::size_t stride = 31;
+  if (last <= first || !gather(stride, 3 * candidates_max / 2 / stride) || !gather(1, candidates_max)) return;
   const std::vector<exports::Trip>& trips = in_.recording.story.trips;
   std::stable_partition(candidates.begin(), candidates.end(),
                         [&](const Arrow* one) { return !trips[one->trip].is_reply; });
