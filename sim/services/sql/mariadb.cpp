@@ -73,10 +73,8 @@ Task<void> Mariadb::change(Session& session, Statement statement) {
   Result& result = session.result;
   session.overwrites = false;
 
-  const std::vector<Record*>& records = table_.by_name();
-  std::size_t i = scans ? 0 : table_.at(statement.key).place;
-  for (; i < records.size(); ++i) {
-    Record& record = *records[i];
+  for (Record* at = scans ? table_.first() : &table_.at(statement.key); at != nullptr; at = at->next) {
+    Record& record = *at;
     Locked locked = Locked::not_yet;
     bool skips = false;
     while (record.in_index) {
@@ -92,7 +90,6 @@ Task<void> Mariadb::change(Session& session, Statement statement) {
       }
       if (session.fail(co_await wait(session, record.locks, {.mode = mode})) != Error::none) co_return;
     }
-    i = record.place;  // names may have come meanwhile
     if (!record.in_index && !scans && locks_gaps) hold_row(session, behind(record), gap_lock);
     if (record.in_index && !skips) {
       if (record.newest.exists && holds(statement, record.newest.row, session)) {
@@ -180,9 +177,8 @@ void Mariadb::hold_row(Session& session, Record& record, LockMode mode) {
 }
 
 Record& Mariadb::behind(const Record& record) {
-  const std::vector<Record*>& records = table_.by_name();
-  for (std::size_t i = record.place + 1; i < records.size(); ++i)
-    if (records[i]->in_index) return *records[i];
+  for (Record* at = record.next; at != nullptr; at = at->next)
+    if (at->in_index) return *at;
   return end_of_table_;
 }
 

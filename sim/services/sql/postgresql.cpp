@@ -50,9 +50,8 @@ Task<void> Postgresql::change(Session& session, Statement statement) {
   const bool exclusive = statement.kind != StatementKind::select_for_share;
   Result& result = session.result;
 
-  const std::vector<Record*>& records = table_.by_name();
-  for (std::size_t i = scans ? 0 : table_.at(statement.key).place; i < records.size(); ++i) {
-    Record& record = *records[i];
+  for (Record* at = scans ? table_.first() : &table_.at(statement.key); at != nullptr; at = at->next) {
+    Record& record = *at;
     const Version* seen = table_.seen(record, session, start);
     if (seen != nullptr && holds(statement, seen->row, session)) {
       const Locked locked = co_await lock_row(session, record, *seen, exclusive, statement.if_locked);
@@ -68,7 +67,6 @@ Task<void> Postgresql::change(Session& session, Statement statement) {
           find(session, record, record.newest.row);
         ++result.rows;
       }
-      i = record.place;  // names may have come meanwhile
     }
     if (!scans || (statement.limit != 0 && result.rows == statement.limit)) break;
   }

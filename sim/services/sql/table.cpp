@@ -7,15 +7,25 @@
 namespace lockstep::sql {
 
 Key Table::key(std::string_view name) {
-  const auto is_before = [](const Record* record, std::string_view other) { return record->name < other; };
-  const auto place = std::lower_bound(by_name_.begin(), by_name_.end(), name, is_before);
-  if (place != by_name_.end() && (*place)->name == name) return (*place)->key;
+  const auto behind = index_.lower_bound(name);
+  if (behind != index_.end() && behind->first == name) return behind->second->key;
   Record& record = records_.emplace_back();
   record.name = name;
   record.key = static_cast<Key>(records_.size() - 1);
-  by_name_.insert(place, &record);
-  for (std::size_t i = 0; i < by_name_.size(); ++i) by_name_[i]->place = i;
+  if (behind != index_.end()) record.next = behind->second;
+  if (behind != index_.begin()) std::prev(behind)->second->next = &record;
+  index_.emplace_hint(behind, record.name, &record);
   return record.key;
+}
+
+const std::vector<Record*>& Table::by_name() const {
+  if (by_name_.size() == records_.size()) return by_name_;
+  by_name_.clear();
+  for (Record* record = first(); record != nullptr; record = record->next) {
+    record->place = by_name_.size();
+    by_name_.push_back(record);
+  }
+  return by_name_;
 }
 
 const Version* Table::seen(const Record& record, const Session& session, Commit snapshot) const {

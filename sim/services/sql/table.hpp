@@ -4,6 +4,7 @@
 #pragma once
 
 #include <deque>
+#include <map>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -27,13 +28,14 @@ struct Version {
 struct Record {
   std::string name;
   Key key{};
-  std::size_t place = 0;         ///< by name
+  std::size_t place = 0;         ///< in what Table::by_name() returned last
   Version newest;                ///< not committed yet if there is a writer
   Session* writer = nullptr;
   std::vector<Version> past;     ///< committed versions, the newest last
   LockQueue locks;
   LockQueue line;                ///< PostgreSQL: see postgresql.hpp
   bool in_index = false;         ///< MariaDB: a deleted row stays in the index until it is purged
+  Record* next = nullptr;        ///< by name
 
   Commit committed() const { return past.empty() ? 0 : past.back().commit; }
 };
@@ -51,8 +53,10 @@ class Table {
   /// The number of a name, which it keeps. Rows are read in the order of their names.
   Key key(std::string_view name);
   Record& at(Key key) { return records_[key]; }
-  /// In the order of the names.
-  const std::vector<Record*>& by_name() const { return by_name_; }
+  /// The record with the smallest name, from which Record::next leads to all others; nullptr: there is none.
+  Record* first() const { return index_.empty() ? nullptr : index_.begin()->second; }
+  /// In the order of the names. After a new name, this takes time in proportion to the table.
+  const std::vector<Record*>& by_name() const;
 
   /// The row as this session sees it; nullptr: it sees none. Needs: nothing is written while the result is in use.
   const Version* seen(const Record& record, const Session& session, Commit snapshot) const;
@@ -73,7 +77,8 @@ class Table {
   void change(Session& session, Record& record, bool exists, const Row& row);
 
   std::deque<Record> records_;    // by key; they stay where they are
-  std::vector<Record*> by_name_;
+  std::map<std::string_view, Record*> index_;
+  mutable std::vector<Record*> by_name_;
   Commit last_commit_ = 0;
 };
 
