@@ -14,6 +14,9 @@ namespace {
 Algorithm described(Algorithm algorithm) {
   std::vector<std::string_view> named;
   algorithm.rows.clear();
+  // A lock that blocks waits in one attempt, and one that retries by itself has its library's delays.
+  if (algorithm.uses("retry_delay") && !algorithm.retries_itself && algorithm.blocks != &always_blocks)
+    algorithm.options.emplace_back("backoff");
   for (const Setting& row : lock_settings.rows) {
     const ObjectSettings* own = row.type == ValueType::own ? algorithm.defaults.own.settings() : nullptr;
     if (own == nullptr && !algorithm.uses(row.name)) continue;

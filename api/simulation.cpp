@@ -13,6 +13,7 @@
 #include "sim/kernel/defect.hpp"
 #include "sim/report/report.hpp"
 #include "sim/scenario/batch.hpp"
+#include "sim/scenario/cost/costs.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
@@ -122,7 +123,8 @@ Simulation Simulation::with(std::string_view change) const {
 const Scenario& Simulation::scenario() const { return source_->scenario; }
 
 RunResult Simulation::run(std::optional<std::uint64_t> seed) const {
-  Run done = lockstep::run(scenario(), {.seed = seed});
+  const cost::Query query = cost::query_of(scenario());
+  Run done = lockstep::run(scenario(), {.seed = seed, .costs = &query});
   Summary summary = summarise_with_cause(scenario(), done);
   // A probability takes many runs, which a loop over seeds must not repeat.
   if (!seed)
@@ -130,12 +132,15 @@ RunResult Simulation::run(std::optional<std::uint64_t> seed) const {
              scenario(), {}, default_jobs(), [] { return false; }, summary.caveats))
       summary.expectations.push_back(std::move(one));
   const std::string blocked = summary.verdict.passed() ? api::no_progress_text(scenario()) : "";
-  return {.passed = summary.verdict.passed() && blocked.empty(),
+  std::map<std::string, double> metrics;
+  for (const Metric& metric : summary.numbers) metrics.emplace(metric.name, metric.number());
+  return {.passed = summary.verdict.passed() && blocked.empty() && done.late_overlaps() == 0,
           .meets_expectations = summary.ok(),
           .report = blocked + full_report(api::plain_console(), summary, {.is_changed = !source_->changes.empty()}),
           .run = std::move(done),
           .not_exercised = api::not_exercised(summary.verdict),
-          .caveats = api::unintended(summary.caveats)};
+          .caveats = api::unintended(summary.caveats),
+          .metrics = std::move(metrics)};
 }
 
 }  // namespace lockstep

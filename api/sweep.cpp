@@ -22,6 +22,9 @@ SweepResult::Point result_at(const SweepPlan& plan, const SweepPoint& point, con
     for (const std::uint64_t replication : figures.checks[check].examples)
       rate.seeds.push_back(replication_seed(point.scenario.seed, replication));
   }
+  for (std::size_t i = 0; i < figures.numbers.size(); ++i)
+    if (const std::optional<Pooled>& pooled = figures.numbers[i].pooled)
+      result.metrics[point.questions[i].metric] = {pooled->value, pooled->interval, pooled->is_lower_bound};
   return result;
 }
 
@@ -33,7 +36,8 @@ SweepResult Simulation::sweep(const SweepSettings& settings) const {
                  .base_directory = source_->base_directory,
                  .scenario = source_->json,
                  .changes = source_->changes,
-                 .runs = settings.runs};
+                 .runs = settings.runs,
+                 .questions = settings.metrics};
   std::vector<std::string> problems;
   if (settings.runs == 0 || settings.runs > runs_max)
     problems.push_back(fmt::format("runs: expected a number from 1 to {}, found {}", runs_max, settings.runs));

@@ -11,7 +11,8 @@ endif()
 
 # A sweep runs these after every run, so they need -O2.
 set(per_run analysis/availability.cpp analysis/metrics.cpp analysis/observations.cpp analysis/number_bounds.cpp analysis/caveat_evidence.cpp
-            sweep/engine/histogram.cpp sweep/engine/question.cpp sweep/engine/run_measures.cpp sweep/engine/tally.cpp)
+            sweep/engine/question.cpp sweep/engine/run_measures.cpp sweep/engine/tally.cpp
+            sweep/engine/cost_tally.cpp)
 # These run once for a study, so they are compiled with the reports.
 set(per_study scenario/batch.cpp scenario/value_list.cpp scenario/variant.cpp scenario/variation.cpp)
 # Where the catalogue is once installed, from the program.
@@ -59,7 +60,7 @@ if(NOT PROJECT_IS_TOP_LEVEL)
   target_link_libraries(lockstep_report INTERFACE $<BUILD_INTERFACE:lockstep::exports>)
 endif()
 
-lockstep_library(scenario OPTIMISE -O2 PARTS scenario ${per_run} EXCEPT ${per_study}
+lockstep_library(scenario OPTIMISE -O2 PARTS scenario scenario/cost ${per_run} EXCEPT ${per_study}
                  LINKS lockstep::format Threads::Threads)
 target_compile_definitions(lockstep_scenario PRIVATE LOCKSTEP_INSTALLED_CATALOGUE="${installed_catalogue}")
 

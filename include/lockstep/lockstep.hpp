@@ -95,15 +95,25 @@ struct RunResult {
   Run run;                          ///< trace, history and violations
   NotExercised not_exercised{};
   Caveats caveats{};
+  /// By name, as `lockstep list metrics` has them: times in ns, and shares from 0 to 1. Other percentiles and deadlines
+  /// are there if the scenario expects something of them.
+  std::map<std::string, double> metrics{};
 };
 
 struct SweepSettings {
   std::uint64_t runs = 1000;        ///< at each point, also of an experiment
   std::vector<std::string> vary{};  ///< each as for --vary: "/algorithm/ttl=5s,30s"
   std::size_t jobs = 0;             ///< threads; 0: one per core
+  std::vector<std::string>
+      metrics{};  ///< to estimate, beside an experiment's own: "throughput", "acquire_latency.p99.9"
 };
 
 struct SweepResult {
+  struct Metric {
+    double value = 0;                    ///< over all runs: a time in ns, a share from 0 to 1
+    std::optional<Interval> interval{};  ///< at 95 % confidence; a maximum has none
+    bool is_lower_bound = false;         ///< because of waits that were unfinished
+  };
   struct Rate {
     std::uint64_t runs = 0;            ///< with a violation
     Interval interval;                 ///< of their share, at 95 % confidence
@@ -113,6 +123,7 @@ struct SweepResult {
     std::string label;                   ///< "/algorithm/ttl=5s"
     std::map<std::string, Rate> checks;  ///< by name, including "any" and "data"
     Caveats caveats{};
+    std::map<std::string, Metric> metrics{};  ///< those that some run has
   };
 
   bool passed = false;        ///< no run violated a check, and it meets its expectations

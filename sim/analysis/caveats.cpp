@@ -6,6 +6,7 @@
 #include <set>
 
 #include "sim/analysis/fault_effects.hpp"
+#include "sim/analysis/load_caveats.hpp"
 #include "sim/analysis/longer_run.hpp"
 #include "sim/analysis/near_misses.hpp"
 #include "sim/analysis/outage.hpp"
@@ -19,6 +20,7 @@
 #include "sim/scenario/format/choice_streams.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/format/warnings.hpp"
+#include "sim/scenario/format/workload.hpp"
 #include "sim/scenario/unused_choices.hpp"
 
 namespace lockstep::analysis {
@@ -112,6 +114,9 @@ class CaveatFinder {
   std::string_view subject_of(std::size_t fault) const { return scenario_.faults[fault].name; }
   static std::string_view subject_of(const NearMiss& miss) { return miss.subject; }
 
+  /// Locks that are drawn count as one.
+  Resource lock_of(Resource lock) const { return draws_locks_ ? Resource() : lock; }
+
   void add(CaveatKind kind, const std::string& subject, std::string text) {
     found_.push_back(caveat_about(expect_, kind, subject, std::move(text)));
   }
@@ -157,11 +162,11 @@ class CaveatFinder {
     Duration longest{0};
     for (const Acquisition& one : run_.history.acquisitions()) {
       if (!one.granted) continue;
-      served.emplace(one.client, one.resource);
+      served.emplace(one.client, lock_of(one.resource));
       longest = std::max(longest, (one.released ? one.released : one.granted).at - one.started.at);
     }
     return std::all_of(waiting.begin(), waiting.end(), [&](const Acquisition* one) {
-      return looping.contains(subject_of(one)) && served.contains({one->client, one->resource}) &&
+      return looping.contains(subject_of(one)) && served.contains({one->client, lock_of(one->resource)}) &&
              run_.trace.end() - one->started.at <= 2 * longest;
     });
   }
@@ -169,11 +174,11 @@ class CaveatFinder {
   void add_unserved_clients() {
     std::set<std::pair<ProcessId, Resource>> only_refused;
     for (const Acquisition& one : run_.history.acquisitions())
-      if (one.refused) only_refused.emplace(one.client, one.resource);
-    for (const Holding& hold : run_.history.beliefs()) only_refused.erase({hold.client, hold.resource});
+      if (one.refused) only_refused.emplace(one.client, lock_of(one.resource));
+    for (const Holding& hold : run_.history.beliefs()) only_refused.erase({hold.client, lock_of(hold.resource)});
     Attempts waiting, refused;
     for (const Acquisition* one : unserved_attempts(scenario_, run_)) {
-      if (only_refused.contains({one->client, one->resource}))
+      if (only_refused.contains({one->client, lock_of(one->resource)}))
         refused.push_back(one);
       else if (!one->refused)
         waiting.push_back(one);
@@ -232,6 +237,7 @@ class CaveatFinder {
   const Scenario& scenario_;
   const Expectations& expect_;
   const Run& run_;
+  const bool draws_locks_ = draws_locks(scenario_);
   std::vector<Caveat> found_;
 };
 
@@ -297,6 +303,8 @@ std::vector<Caveat> caveats_of(const Scenario& scenario, const Run& run, const V
                    .duration_needed = outage->duration_needed});
   for (Caveat& one : caveats_of_setup(scenario, scenario.expect, repeats ? use_of_parts(run) : PartUse()))
     all.push_back(std::move(one));
+  if (repeats)
+    for (Caveat& one : caveats_of_load(scenario, run)) all.push_back(std::move(one));
   CaveatFinder finder(scenario, scenario.expect, run);
   finder.add_unfinished(Observations(run));
   finder.add_unexercised(verdict);

@@ -97,6 +97,7 @@ std::vector<FaultEffect> fault_effects(const Scenario& scenario, const Run& run,
   const auto effect_of = [&](std::size_t i) {
     if (i < known.size() && known[i] == FaultEffect::changed) return FaultEffect::changed;
     if (run.fault_begins[i] == TrueTime::max()) return FaultEffect::unfired;
+    if (run.fault_begins[i] > run.trace.end()) return FaultEffect::untested;
     if (!done) done = end_of_activity(run);
     const bool is_late = run.fault_begins[i] > *done;
     // Clients that loop are never done, so it may be this fault that has stopped them.

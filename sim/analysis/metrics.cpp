@@ -13,6 +13,7 @@
 #include "sim/check/overlap.hpp"
 #include "sim/check/progress.hpp"
 #include "sim/check/words.hpp"
+#include "sim/scenario/cost/costs.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -65,8 +66,9 @@ std::int64_t percentile(const std::vector<std::int64_t>& sorted, std::int64_t pe
   return sorted[static_cast<std::size_t>(std::max<std::int64_t>(rank, 1) - 1)];
 }
 
-Metrics::Metrics(const Run& run, const Scenario& scenario, std::vector<std::string> wanted)
-    : wanted_(std::move(wanted)) {
+Metrics::Metrics(const Run& run, const Scenario& scenario, std::vector<std::string> wanted,
+                 std::shared_ptr<const cost::Costs> costs)
+    : wanted_(std::move(wanted)), costs_(std::move(costs)) {
   for (const std::string& name : wanted_) initials_.set(static_cast<unsigned char>(name[0]));
   all_.reserve(wanted_.size() + 4);
   add("simulated", run.trace.end().ns());
@@ -96,6 +98,7 @@ Metrics::Metrics(const Run& run, const Scenario& scenario, std::vector<std::stri
   add_share("share.ran_twice", found_by(Check::ran_twice), jobs);
   add_share("share.never_ran", found_by(Check::never_ran), jobs);
   measure_overlaps(run.history);
+  measure_costs(run, scenario);
   measure_locks(run, scenario);
   measure_stores(run, scenario);
   measure_servers(run);
@@ -210,27 +213,47 @@ void Metrics::count_violations(const Run& run) {
   }
 }
 
+void Metrics::measure_costs(const Run& run, const Scenario& scenario) {
+  std::vector<std::string> usual;
+  if (wanted_.empty()) {
+    usual = {"acquire_latency.p50", "acquire_latency.p90", "acquire_latency.p99", "acquire_latency.max",
+             "acquire_latency.mean", "throughput", "served", "fairness", "messages_per_grant", "longest_outage", "makespan"};
+    for (const NumberExpectation& bound : scenario.expect.numbers)
+      if (std::count(usual.begin(), usual.end(), bound.metric) == 0) usual.push_back(bound.metric);
+  }
+  const std::vector<std::string>& names = wanted_.empty() ? usual : wanted_;
+  const auto measure = [&] {
+    if (costs_ != nullptr) return;
+    cost::Query query;
+    for (const std::string& name : names) query.add(name);
+    costs_ = cost::costs_of(run, scenario, query);
+  };
+  if (wants("acquire_latency.count")) {
+    measure();
+    add("acquire_latency.count", static_cast<std::int64_t>(costs_->granted.count()));
+  }
+  for (const std::string& name : names) {
+    const std::optional<CostMetric> metric = cost_metric(name);
+    if (!metric) continue;
+    measure();
+    const std::optional<std::int64_t> value = costs_->value(*metric);
+    if (!value) continue;
+    add(name, *value);
+    all_.back().is_share = metric->unit() == MetricUnit::share;
+    all_.back().is_in_millionths = metric->unit() == MetricUnit::ratio || metric->unit() == MetricUnit::rate;
+  }
+}
+
 void Metrics::measure_locks(const Run& run, const Scenario& scenario) {
   const Duration patience = scenario.bounds.stuck_lock;
   const Trace& trace = run.trace;
   const History& history = run.history;
 
-  std::vector<std::int64_t> waits;
-  waits.reserve(history.beliefs().size());
   std::vector<TrueTime> first_grant(trace.processes().size() + 1, TrueTime::max());
   for (const Acquisition& acquisition : history.acquisitions()) {
     if (!acquisition.granted) continue;
-    waits.push_back((acquisition.granted.at - acquisition.started.at).count());
     TrueTime& first = first_grant[acquisition.client.value];
     first = std::min(first, acquisition.granted.at);
-  }
-  std::sort(waits.begin(), waits.end());
-  add("acquire_latency.count", static_cast<std::int64_t>(waits.size()));
-  if (!waits.empty()) {
-    add("acquire_latency.p50", percentile(waits, 50));
-    add("acquire_latency.p90", percentile(waits, 90));
-    add("acquire_latency.p99", percentile(waits, 99));
-    add("acquire_latency.max", waits.back());
   }
   if (wants("holders_max")) add("holders_max", holders_max(history));
   Duration inside{0};
@@ -337,6 +360,10 @@ std::string words_of_share(std::int64_t billionths) {
 std::string words_of_metric(const Scenario& scenario, std::string_view name, std::int64_t value) {
   const std::optional<MetricUnit> unit = known_metric(name, scenario);
   if (unit == MetricUnit::share) return words_of_share(value);
+  if (unit == MetricUnit::ratio || unit == MetricUnit::rate) {
+    const double number = static_cast<double>(value) / units_per_one(*unit);
+    return (number >= 100 ? fmt::format("{:.0f}", number) : fmt::format("{:.3g}", number)) + (unit == MetricUnit::rate ? "/s" : "");
+  }
   return unit == MetricUnit::duration ? words_of(Duration(value)) : fmt::format("{}", value);
 }
 

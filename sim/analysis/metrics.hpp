@@ -13,8 +13,9 @@
 //   first_violation.at, first_violation.<check>.at   absent when there is none
 //   last_violation.at, last_violation.<check>.at     end of the one that was over last; absent likewise
 //   longest.<check>                 the longest violation of that check; zero for those of a single moment
-//   acquire_latency.count           grants; .p50, .p90, .p99, .max of the time from the wish to the grant
+//   acquire_latency.count           grants; .mean, .p50, .max and so on of the time from the wish to the grant
 //                                   (nearest rank, so always a time that occurred; absent without a grant)
+//   throughput, served, fairness, messages_per_grant, longest_outage, makespan: sim/scenario/cost/costs.hpp
 //   holders_max                     most clients inside one lock's critical section at once
 //   time_inside                     of all clients together
 //   overlaps                        grants during which another client was inside too; share.overlaps
@@ -33,7 +34,7 @@
 //   lost_updates                    accepted writes that are missing from the final values
 //
 // Times are true times and lengths of true time, in nanoseconds. Shares are in billionths, and absent when there is nothing
-// to have a share of.
+// to have a share of. Throughput, fairness and messages per grant are in millionths.
 #pragma once
 
 #include <bitset>
@@ -52,12 +53,21 @@ struct Metric {
   std::string name;
   std::int64_t value = 0;
   bool is_share = false;
+  bool is_in_millionths = false;
+
+  /// In ns, as a share from 0 to 1, or as itself.
+  double number() const { return static_cast<double>(value) * (is_share ? 1e-9 : is_in_millionths ? 1e-6 : 1); }
 };
 
 class Metrics {
  public:
   /// With names in `wanted`, any other number may be left out: making all of them takes as long as a short run.
-  Metrics(const Run& run, const Scenario& scenario, std::vector<std::string> wanted = {});
+  /// `costs`: those of the run, if the caller has them.
+  Metrics(const Run& run, const Scenario& scenario, std::vector<std::string> wanted = {},
+          std::shared_ptr<const cost::Costs> costs = nullptr);
+
+  /// Null if no wanted number needs them.
+  const cost::Costs* costs() const { return costs_.get(); }
 
   /// Nothing when there is no such number, or none in this run (the first violation of a run without any).
   std::optional<std::int64_t> value(std::string_view name) const;
@@ -77,10 +87,12 @@ class Metrics {
   void count_violations(const Run& run);
   void measure_overlaps(const History& history);
   void measure_locks(const Run& run, const Scenario& scenario);
+  void measure_costs(const Run& run, const Scenario& scenario);
   void measure_stores(const Run& run, const Scenario& scenario);
   void measure_servers(const Run& run);
 
   std::vector<std::string> wanted_;
+  std::shared_ptr<const cost::Costs> costs_;
   std::vector<Metric> all_;
   std::map<std::string, std::size_t, std::less<>> index_;  // only if all are wanted: a few are searched
   std::bitset<256> initials_;                              // of the wanted names

@@ -14,6 +14,6 @@ struct JudgedNumber {
 
 /// The metric of acquire latency counts only grants. For a bound, a wait that is unfinished counts with its length so
 /// far.
-JudgedNumber judge_bound(const NumberExpectation& bound, const Metrics& metrics, const Run& run);
+JudgedNumber judge_bound(const NumberExpectation& bound, const Metrics& metrics);
 
 }  // namespace lockstep::analysis

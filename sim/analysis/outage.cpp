@@ -11,6 +11,7 @@
 #include "sim/check/words.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/step_search.hpp"
+#include "sim/scenario/format/workload.hpp"
 
 namespace lockstep::analysis {
 namespace {
@@ -143,7 +144,8 @@ std::optional<FinalOutage> crashed_clients(const Scenario& scenario, const Run& 
   }
   for (const Holding& hold : run.history.beliefs()) since = std::max(since, hold.end);  // of clients that do not loop
   const TrueTime end = run.trace.end();
-  if (end - since <= end.since_zero() / 4 || has_recurring_fault(scenario)) return std::nullopt;
+  if (outage.clients.empty() || end - since <= end.since_zero() / 4 || has_recurring_fault(scenario))
+    return std::nullopt;
   outage.text = fmt::format("all clients that loop were down in the last {} of the run. Restart one, or spare it",
                             words_of(end - since));
   return outage;
@@ -233,7 +235,9 @@ std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run
   if (std::optional<FinalOutage> outage = blocked_lock(scenario, run, events_max)) return outage;
   if (scenario.jobs) return missed_jobs(run);  // one worker may win every job
   if (!has_endless_work(scenario)) return std::nullopt;
-  if (std::optional<FinalOutage> outage = excluded_clients(run)) return outage;
+  // A client of arrivals, or one that draws its locks, may not have tried between two refusals.
+  if (!has_endless_arrivals(scenario) && !draws_locks(scenario))
+    if (std::optional<FinalOutage> outage = excluded_clients(run)) return outage;
   if (std::optional<FinalOutage> outage = crashed_clients(scenario, run)) return outage;
   return stopped_work(scenario, run, events_max);
 }

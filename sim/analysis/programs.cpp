@@ -2,6 +2,7 @@
 
 #include "algorithms/registry.hpp"
 #include "sim/scenario/format/step_search.hpp"
+#include "sim/scenario/format/workload.hpp"
 
 namespace lockstep::analysis {
 namespace {
@@ -11,13 +12,17 @@ constexpr double high_quantile = 0.999;
 /// Walks a program. Times are in ns, as floating point because loops multiply them.
 struct HoldTimer {
   std::string_view lock;
+  std::string_view name{};  // of the lock, or of the set that it is drawn from
   int depth = 0;
   double held = 0, longest = 0;
 
   void walk(const std::vector<Step>& steps) {
     for (const Step& step : steps) {
-      if (step.kind == StepKind::acquire && step.name == lock && depth++ == 0) held = 0;
-      if (step.kind == StepKind::release && step.name == lock && depth > 0) --depth;
+      if (step.kind == StepKind::acquire && is_about_lock(step, lock) && depth++ == 0) {
+        held = 0;
+        name = step.name;
+      }
+      if (step.kind == StepKind::release && step.name == name && depth > 0) --depth;
       if (depth > 0 && (step.kind == StepKind::work || step.kind == StepKind::sleep))
         held += static_cast<double>(step.duration.quantile(high_quantile).count());
       if (step.kind == StepKind::loop) {
@@ -60,16 +65,18 @@ bool uses_lock(const Scenario& scenario) {
 }
 
 bool has_endless_work(const Scenario& scenario) {
-  return scenario.jobs || std::any_of(scenario.clients.begin(), scenario.clients.end(),
-                                      [](const ClientSpec& client) { return is_endless(client.does); });
+  return scenario.jobs || has_endless_arrivals(scenario) ||
+         std::any_of(scenario.clients.begin(), scenario.clients.end(),
+                     [](const ClientSpec& client) { return is_endless(client.does); });
 }
 
 bool may_wait_longer_than(Duration bound, const Scenario& scenario) {
   return scenario.jobs || std::any_of(scenario.clients.begin(), scenario.clients.end(), [&](const ClientSpec& client) {
            const LockOptions& lock = scenario.algorithm_of(client);
            const Algorithm* algorithm = find_algorithm(lock.name);
-           const bool retries = lock.retry_count < 0 || (algorithm->blocks != nullptr && algorithm->blocks(lock)) ||
-                                lock.retry_delay.expected() > bound / std::max<std::int64_t>(lock.retry_count, 1);
+           const bool retries =
+               lock.retry_count < 0 || (algorithm->blocks != nullptr && algorithm->blocks(lock)) ||
+               lock.settled_retry_delay().expected() > bound / std::max<std::int64_t>(lock.retry_count, 1);
            return any_step(client.does, [&](const Step& step) {
              return step.kind == StepKind::loop
                         ? !step.times && has_step(step.body, StepKind::acquire)

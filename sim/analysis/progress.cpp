@@ -11,6 +11,7 @@
 #include "sim/check/progress.hpp"
 #include "sim/check/words.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
+#include "sim/scenario/format/workload.hpp"
 
 namespace lockstep::analysis {
 namespace {
@@ -30,7 +31,7 @@ class ProgressProbe {
     for (const ClientSpec& client : scenario_.clients) {
       const LockOptions& lock = scenario_.algorithm_of(client);
       const Duration ttl = lock.ttl == LockOptions::no_ttl ? 0s : std::min<Duration>(lock.ttl, 1h);
-      retry_ = std::max(retry_, std::min<Duration>(lock.retry_delay.quantile(0.999), 1h));
+      retry_ = std::max(retry_, std::min<Duration>(lock.settled_retry_delay().quantile(0.999), 1h));
       expiry_ = std::max(expiry_, 2 * ttl + lock.lock_delay + retry_);
       grants_once_ |= find_algorithm(lock.name)->grants_once;
     }
@@ -225,8 +226,14 @@ std::size_t needed_of(std::size_t reference) {
 
 std::vector<const Acquisition*> unserved_attempts(const Scenario& scenario, const Run& run) {
   std::map<std::pair<ProcessId, Resource>, const Acquisition*> last;
-  for (const Acquisition& one : run.history.acquisitions())
-    if (run.trace.facts()[one.started.fact].kind == FactKind::acquire_started) last[{one.client, one.resource}] = &one;
+  const bool is_any_lock = draws_locks(scenario);  // a client that draws its locks does not come back to one
+  for (const Acquisition& one : run.history.acquisitions()) {
+    // The end of the run always interrupts some of those that keep arriving: see load_caveats.hpp.
+    const ArrivalsSpec* arrivals = arrivals_of(scenario, run.trace, one.client);
+    if (arrivals != nullptr && is_steady(*arrivals, scenario) && (arrivals->is_endless || !one.refused)) continue;
+    if (run.trace.facts()[one.started.fact].kind == FactKind::acquire_started)
+      last[{one.client, is_any_lock ? Resource() : one.resource}] = &one;
+  }
   const std::string worker = std::string(job_workers) + '-';
   std::vector<const Acquisition*> unserved;
   for (const auto& [key, one] : last)

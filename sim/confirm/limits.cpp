@@ -55,6 +55,8 @@ void check_faults(const Scenario& scenario, std::vector<std::string>& problems) 
   };
   for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
     const FaultSpec& fault = scenario.faults[i];
+    if (fault.aim != FaultAim::none)
+      problems.push_back(fmt::format("/faults/{}: a real run needs the name of a process, not its role", i));
     const std::vector<std::string>& targets = fault.processes;
     if (!targets.empty() && std::all_of(targets.begin(), targets.end(), is_store)) continue;  // which are simulated
     const bool slows_node = fault.kind == FaultKind::slow && std::any_of(targets.begin(), targets.end(), is_node);

@@ -25,6 +25,9 @@ inline constexpr std::size_t stores = 1'000;
 inline constexpr std::size_t steps = 1'000'000;  ///< of all clients, populations expanded
 inline constexpr double jobs = 100'000;          ///< of a run, on average
 inline constexpr std::uint32_t job_workers = 10'000;
+inline constexpr std::uint32_t locks = 10'000'000;  ///< of which an acquire draws one
+inline constexpr double arrivals = 100e6;           ///< endless ones, of a run, on average
+inline constexpr double traced_arrivals = 50'000;   ///< of those: the rest of the run is measured without a trace
 inline constexpr std::size_t faults = 1'000;
 inline constexpr std::size_t links = 10'000;
 inline constexpr std::size_t numbers = 200;    ///< in "expect"
@@ -38,6 +41,10 @@ inline constexpr Duration any_duration = std::chrono::hours(100'000);  ///< of a
 
 /// Events of a run: as estimated before it starts, and as counted while it goes on.
 inline constexpr double events = 50e6;
+/// The same of the part of a run that has no trace.
+inline constexpr double untraced_events = 5e9;
+/// Commands and replies of users' locks in that part, which are never freed.
+inline constexpr std::size_t untraced_payloads = 5'000'000;
 /// Facts that a run may record. Each takes 72 bytes, so this is two gigabytes.
 inline constexpr std::uint64_t facts = 30'000'000;
 

@@ -40,12 +40,28 @@ constexpr ObjectSettings wait_settings =
         .expecting("an object such as {\"replicas\": 1, \"timeout\": \"100ms\"}")
         .say("for {replicas} of the replicas, timeout {timeout}");
 
+constexpr Word jitters[] = {{"none", "the whole delay"},
+                            {"full", "uniform between 0 and the delay"},
+                            {"equal", "uniform between half the delay and all of it"},
+                            {"decorrelated", "uniform between `base` and three times the previous delay, up to `cap`"}};
+constexpr Setting backoff_rows[] = {
+    setting<&BackoffOptions::base>("base", "the delay before the first retry, which doubles with each further one"),
+    setting<&BackoffOptions::cap>("cap", "the longest delay"),
+    setting<&BackoffOptions::jitter>("jitter", "how each delay is randomised").one_of(jitters),
+};
+constexpr ObjectSettings backoff_settings =
+    describes<BackoffOptions>("backoff", "Exponential backoff between attempts", backoff_rows)
+        .expecting(R"(an object such as {"base": "10ms", "cap": "1s", "jitter": "full"})")
+        .say("from {base} to {cap}, jitter {jitter}");
+
 constexpr Setting lock_rows[] = {
     setting<&LockOptions::node_timeout>("node_timeout", "request timeout per node, on the client's monotonic clock, or \"forever\"")
         .or_word("forever", Client::no_timeout),
     setting<&LockOptions::retry_count>("retry_count", "number of retries after the first attempt, or \"forever\"")
         .from(0, 1'000'000'000).or_word("forever", -1),
     setting<&LockOptions::retry_delay>("retry_delay", "delay between attempts"),
+    setting<&LockOptions::backoff>("backoff", "exponential backoff, which replaces \"retry_delay\"")
+        .of(backoff_settings).by_default("none").quiet(),
     setting<&LockOptions::fencing>("fencing", "fetch a fencing token with every grant"),
     setting<&LockOptions::ttl>("ttl", "how long the service keeps the lock unless it is renewed, on its own clock, or "
                                       "\"forever\"")

@@ -34,6 +34,17 @@ struct ExtensionOptions {
   friend bool operator==(const ExtensionOptions&, const ExtensionOptions&) = default;
 };
 
+/// Source: M. Brooker, "Exponential Backoff And Jitter" (AWS Architecture Blog, 2015).
+enum class Jitter : std::uint8_t { none, full, equal, decorrelated };
+
+/// The delay between attempts doubles from `base` up to `cap`.
+struct BackoffOptions {
+  Duration base = 10ms, cap = 1s;
+  Jitter jitter = Jitter::full;
+
+  friend bool operator==(const BackoffOptions&, const BackoffOptions&) = default;
+};
+
 /// WAIT after a grant: held only if so many replicas have it.
 struct WaitOptions {
   std::int64_t replicas = 1;
@@ -62,6 +73,13 @@ struct LockOptions {
   std::optional<WaitOptions> wait;           ///< have replicas confirm every grant
   Values own;                                ///< what only this lock can be told
   bool check_synced_replicas = true;         ///< where the library does it: a grant needs one replica's acknowledgement
+  std::optional<BackoffOptions> backoff{};   ///< instead of `retry_delay`
+
+  /// Of a client that has been retrying for long, or a little more.
+  Distribution settled_retry_delay() const {
+    if (!backoff) return retry_delay;
+    return Distribution::uniform(backoff->jitter == Jitter::none ? backoff->cap : backoff->cap / 2, backoff->cap);
+  }
 
   friend bool operator==(const LockOptions&, const LockOptions&) = default;
 };

@@ -1,6 +1,7 @@
 // What can go wrong, as plain data: when, what, whom, for how long.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -32,6 +33,10 @@ enum class FaultKind : std::uint8_t {
   shutdown,      ///< SIGTERM: the process saves what it is configured to save, then ends
   slow_command   ///< one command occupies the server for `lasts`; the others wait behind it
 };
+
+/// A role that a process has when the fault begins.
+enum class FaultAim : std::uint8_t { none, leader, follower, holder };
+inline constexpr std::array<std::string_view, 4> fault_aim_names = {"", "leader", "follower", "holder"};
 
 /// The kinds that only one service knows are named in its folder; no two services share a number.
 constexpr FaultKind service_fault(std::uint8_t number) { return static_cast<FaultKind>(128 + number); }
@@ -98,6 +103,10 @@ struct Fault {
   std::shared_ptr<const ServiceFault> own;  ///< the kinds of one service
   /// Its random numbers come from streams of this name: no other fault of the run has it. Empty: its place in the list.
   std::string name;
+  /// With an aim, it waits until one of `processes` has that role, and strikes that one.
+  FaultAim aim = FaultAim::none;
+  std::vector<ProcessId> peers{};  ///< with an aim, instead of `links`: those between its target and these
+  bool one_way = false;            ///< of those: only from the target
 };
 
 }  // namespace lockstep

@@ -51,6 +51,7 @@ void FaultInjector::add(Fault fault) {
   if (added.at) schedule_next(index, *added.at + armed.delays.duration(added.after));
   if (added.every) schedule_next(index, armed.intervals.duration(*added.every));
   if (added.when) watching_.push_back(index);
+  aims_ |= added.aim != FaultAim::none;
 }
 
 std::string FaultInjector::name_of(std::size_t index) const {
@@ -59,6 +60,11 @@ std::string FaultInjector::name_of(std::size_t index) const {
 }
 
 void FaultInjector::saw(const Fact& fact) {
+  if (aims_) {
+    targets_.saw(fact);
+    if (fact.kind == FactKind::granted)
+      for (Action& action : std::exchange(without_holder_, {})) schedule(Duration(0), std::move(action));
+  }
   for (const std::size_t index : watching_) {
     Armed& armed = faults_[index];
     if (armed.count.add(*armed.fault.when, fact, network_->trace())) trigger(index);
@@ -71,7 +77,7 @@ void FaultInjector::trigger(std::size_t index) {
   const bool at_once = after == Duration(0) && !ends_process(armed.fault.kind);
   Action action{index, false, armed.fault.processes};
   if (at_once)
-    begin(action);
+    aim_and_begin(std::move(action));
   else
     schedule(after, std::move(action));
 }
@@ -79,7 +85,7 @@ void FaultInjector::trigger(std::size_t index) {
 void FaultInjector::schedule_next(std::size_t index, Duration from_now) {
   Armed& armed = faults_[index];
   Action action{index, false, armed.fault.processes};
-  if (armed.fault.every && action.processes.size() > 1) {
+  if (armed.fault.every && action.processes.size() > 1 && armed.fault.aim == FaultAim::none) {
     const std::uint64_t pick = armed.picks.below(action.processes.size());
     action.processes = {action.processes[pick]};
   }
@@ -100,12 +106,32 @@ void FaultInjector::schedule(Duration from_now, Action action) {
 }
 
 void FaultInjector::act(std::uint32_t handle) {
-  const Action action = std::move(actions_[handle]);
+  Action action = std::move(actions_[handle]);
   free_actions_.push_back(handle);
   if (action.ends)
     end(action);
   else
-    begin(action);
+    aim_and_begin(std::move(action));
+}
+
+void FaultInjector::aim_and_begin(Action action) {
+  Armed& armed = faults_[action.fault];
+  if (armed.fault.aim == FaultAim::none) return begin(action);
+  action.processes = targets_.of(armed.fault, servers_);
+  if (action.processes.empty() && armed.fault.aim == FaultAim::holder) return without_holder_.push_back(std::move(action));
+  if (action.processes.empty()) return schedule(10ms, std::move(action));  // not every change of a role has a fact
+  action.processes = {action.processes[armed.picks.below(action.processes.size())]};
+  begin(action);
+}
+
+FaultInjector::Links FaultInjector::links_around(ProcessId target, const Fault& fault) {
+  Links links;
+  for (const ProcessId peer : fault.peers) {
+    if (peer == target) continue;
+    links.emplace_back(target, peer);
+    if (!fault.one_way) links.emplace_back(peer, target);
+  }
+  return links;
 }
 
 void FaultInjector::begin(const Action& action) {
@@ -124,7 +150,8 @@ void FaultInjector::begin(const Action& action) {
     std::vector<std::uint32_t> lives;
     for (ProcessId process : action.processes)
       lives.push_back(begin_one(action.fault, process, lasts.value_or(Duration(0))));
-    if (!fault.links.empty() && armed.links_in_force++ == 0) begin_links(fault);
+    if (!fault.links.empty() && armed.links_in_force++ == 0) begin_links(fault, fault.links);
+    if (!fault.peers.empty()) begin_links(fault, links_around(action.processes.front(), fault));
     schedule_end(fault, action, lasts, lives);
   }
   // A random fault comes again, counted from the end of this one, or from now.
@@ -162,11 +189,12 @@ Duration FaultInjector::stays_away(ProcessId id) const {
 void FaultInjector::end(const Action& action) {
   const Fault& fault = faults_[action.fault].fault;
   for (std::size_t i = 0; i < action.processes.size(); ++i) end_one(action.fault, action.processes[i], action.lives[i]);
-  if (!fault.links.empty() && --faults_[action.fault].links_in_force == 0) end_links(fault);
+  if (!fault.links.empty() && --faults_[action.fault].links_in_force == 0) end_links(fault, fault.links);
+  if (!fault.peers.empty()) end_links(fault, links_around(action.processes.front(), fault));
 }
 
-void FaultInjector::begin_links(const Fault& fault) {
-  for (const auto& [from, to] : fault.links) {
+void FaultInjector::begin_links(const Fault& fault, const Links& links) {
+  for (const auto& [from, to] : links) {
     switch (fault.kind) {
       case FaultKind::partition: network_->cut(from, to); break;
       case FaultKind::stall: network_->stall(from, to); break;
@@ -177,8 +205,8 @@ void FaultInjector::begin_links(const Fault& fault) {
   }
 }
 
-void FaultInjector::end_links(const Fault& fault) {
-  for (const auto& [from, to] : fault.links) {
+void FaultInjector::end_links(const Fault& fault, const Links& links) {
+  for (const auto& [from, to] : links) {
     switch (fault.kind) {
       case FaultKind::partition: network_->heal(from, to); break;
       case FaultKind::stall: network_->unstall(from, to); break;

@@ -10,6 +10,7 @@
 
 #include "sim/kernel/choices.hpp"
 #include "sim/model/fault.hpp"
+#include "sim/model/fault_targets.hpp"
 #include "sim/model/network.hpp"
 #include "sim/model/recorder.hpp"
 #include "sim/model/trigger_count.hpp"
@@ -28,7 +29,7 @@ class FaultInjector : public Recorder::Watcher {
   void add(Fault fault);
   void set_filter(FaultFilter filter) { filter_ = std::move(filter); }
   /// Whether any fault waits for a fact, so that facts must be shown to this watcher.
-  bool watches() const { return !watching_.empty(); }
+  bool watches() const { return !watching_.empty() || aims_; }
 
   /// What its streams are named after.
   std::string name_of(std::size_t index) const;
@@ -64,10 +65,14 @@ class FaultInjector : public Recorder::Watcher {
   void schedule_next(std::size_t index, Duration from_now);
   void schedule(Duration from_now, Action action);
   void act(std::uint32_t handle);
+  /// Gives it its target first, if it has an aim.
+  void aim_and_begin(Action action);
   void begin(const Action& action);
   void end(const Action& action);
-  void begin_links(const Fault& fault);
-  void end_links(const Fault& fault);
+  using Links = std::vector<std::pair<ProcessId, ProcessId>>;
+  static Links links_around(ProcessId target, const Fault& fault);
+  void begin_links(const Fault& fault, const Links& links);
+  void end_links(const Fault& fault, const Links& links);
   /// Gives the life of the process that it concerns, or no_life when it had no effect.
   std::uint32_t begin_one(std::size_t index, ProcessId process, Duration lasts);
   void schedule_end(const Fault& fault, const Action& action, std::optional<Duration> lasts,
@@ -91,6 +96,9 @@ class FaultInjector : public Recorder::Watcher {
   std::vector<std::uint32_t> free_actions_;
   std::vector<InForce> in_force_;  // in the order in which they began
   std::vector<std::size_t> watching_;  // those that wait for a fact
+  bool aims_ = false;
+  FaultTargets targets_;
+  std::vector<Action> without_holder_;  // they wait for the next grant
 };
 
 }  // namespace lockstep

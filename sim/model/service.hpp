@@ -40,6 +40,9 @@ class Service {
   /// peers hear of.
   virtual void crashed(Ending /*how*/) {}
 
+  /// Whether it takes itself for the leader or the master of its group. One that is alone does.
+  virtual bool leads() const { return true; }
+
   /// The server came back without what it held in memory.
   virtual void lose_memory() = 0;
 

@@ -109,17 +109,24 @@ std::vector<Entry> list_checks(const CommandContext&) {
   return entries;
 }
 
+std::vector<Entry> list_metrics(const CommandContext&) {
+  std::vector<Entry> entries;
+  for (const MetricWord& word : metric_words()) entries.push_back({std::string(word.pattern), std::string(word.text)});
+  return entries;
+}
+
 struct List {
   std::string_view name;  ///< as the user types it
   std::string_view one;   ///< one of them, for --json
   std::vector<Entry> (*list)(const CommandContext&);
 };
 
-constexpr std::array<List, 5> lists = {{{"algorithms", "algorithm", list_algorithms},
+constexpr std::array<List, 6> lists = {{{"algorithms", "algorithm", list_algorithms},
                                           {"faults", "fault", list_faults},
                                           {"distributions", "distribution", list_distributions},
                                           {"scenarios", "scenario", list_scenarios},
-                                          {"checks", "check", list_checks}}};
+                                          {"checks", "check", list_checks},
+                                          {"metrics", "metric", list_metrics}}};
 
 std::vector<std::string> list_names() {
   std::vector<std::string> names;
@@ -188,7 +195,7 @@ int list_command(const std::string& wanted, bool json, const CommandContext& con
 }  // namespace
 
 Action add_list(CLI::App& app, const CommandContext& context) {
-  CLI::App* command = app.add_subcommand("list", "List algorithms, faults, distributions, scenarios and checks");
+  CLI::App* command = app.add_subcommand("list", "List algorithms, faults, distributions, scenarios, checks and metrics");
   command->footer(list_examples);
   struct Options {
     std::string topic;
@@ -196,7 +203,7 @@ Action add_list(CLI::App& app, const CommandContext& context) {
   };
   auto options = std::make_shared<Options>();
   command->add_option("WHAT", options->topic, "What to list (default: all)")
-      ->type_name("algorithms|faults|distributions|scenarios|checks");
+      ->type_name("algorithms|faults|distributions|scenarios|checks|metrics");
   command->add_flag("--json", options->json, "One JSON object per line");
   return [options, context] { return list_command(options->topic, options->json, context); };
 }

@@ -1,4 +1,5 @@
 // `lockstep run`: scenarios in, verdicts out.
+#include "sim/scenario/cost/costs.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/report/caveat_lines.hpp"
 #include "sim/scenario/format/experiment_keys.hpp"
@@ -78,6 +79,7 @@ struct Work {
   std::function<bool()> is_interrupted;
   bool finds_cause = false, is_json = false, is_strict = false;
   std::optional<Json> values;  ///< of the one scenario of a full report, with the changes of --with
+  mutable std::atomic<std::size_t> simulated_s{0};  ///< of a run that has outgrown its trace
 
   void apply_exercise(const Scenario& scenario, const Run& run, FinishedRun& finished) const {
     const bool is_changed = !options.changes.empty();
@@ -92,7 +94,11 @@ struct Work {
   FinishedRun operator()(std::size_t i) const try {
     const Scenario& scenario = scenarios[i];
     const Stopwatch stopwatch;
-    const Run run = lockstep::run(scenario, options);
+    const cost::Query query = cost::query_of(scenario);
+    RunOptions measured = options;
+    measured.costs = &query;
+    measured.untraced_progress = [this](TrueTime at) { simulated_s = static_cast<std::size_t>(at.since_zero() / 1s); };
+    const Run run = lockstep::run(scenario, measured);
     FinishedRun finished{.summary = finds_cause ? summarise_with_cause(scenario, run) : summarise(scenario, run)};
     if (is_json && !run.violations.empty()) add_cause(finished.summary, scenario, run);
     if (values) apply_exercise(scenario, run, finished);
@@ -302,7 +308,12 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
   Printer printer(options, console, *scenarios, full_page, parsed.options.changes);
   work->scenarios = std::move(*scenarios);
   const std::size_t count = work->scenarios.size();
-  Progress progress(console.err, console.err_is_terminal && !options.quiet, count);
+  const auto length_s = static_cast<std::size_t>(work->scenarios.front().duration / 1s);
+  Progress progress(console.err, console.err_is_terminal && !options.quiet, count == 1 ? length_s : count,
+                    count == 1 ? "simulated seconds" : "scenarios");
+  const auto show_progress = [&](std::size_t done) {
+    if (count > 1 || work->simulated_s > 0) progress.show(count == 1 ? work->simulated_s.load() : done);
+  };
   const Stopwatch stopwatch;
   std::string exported;
   BatchEnd end{};
@@ -316,7 +327,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
           printer.print(std::move(finished.summary), finished.by_exercise);
           exported = std::move(finished.exported);
         },
-        {.progress = [&](std::size_t done) { progress.show(done); }, .is_interrupted = context.is_interrupted});
+        {.progress = show_progress, .is_interrupted = context.is_interrupted});
   } catch (const StoppedScenario& stopped) {
     report_to_ci(options, console, printer.summaries(), parsed.options.changes, {{stopped.file, stopped.what()}},
                  {found.files.begin() + static_cast<std::ptrdiff_t>(printer.printed()), found.files.end()});

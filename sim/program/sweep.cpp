@@ -321,6 +321,8 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
 std::optional<std::string> wrong_with_files(const SweepOptions& options, std::vector<std::string> inputs, bool is_folder) {
   if (is_folder && (!options.journal.empty() || !options.output->files.empty()))
     return "--out and --journal are for one experiment: name its file, or use --json or --junit";
+  if (is_folder && !(options.output->runs_csv.empty() && options.output->acquires_csv.empty()))
+    return "--runs-csv and --acquires-csv are for one experiment: name its file";
   if (!options.journal.empty()) {
     if (is_same_file(options.journal, inputs.front())) return "--journal would overwrite the scenario " + quote(inputs.front());
     inputs.push_back(options.journal);

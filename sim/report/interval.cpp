@@ -59,12 +59,22 @@ Interval rate_interval(double events, double exposure, double dispersion, double
   return {low * each / exposure, high * each / exposure};
 }
 
+Interval share_interval(double share, double trials, double confidence) {
+  const double tail = (1 - confidence) / 2, hits = share * trials, misses = trials - hits;
+  constexpr double least = 1e-3;  // below, the bound is 0 to all digits
+  return {hits < least ? 0 : boost::math::ibeta_inv(hits, misses + 1, tail),
+          misses < least ? 1 : boost::math::ibeta_inv(hits + 1, misses, 1 - tail)};
+}
+
+double student_quantile(double degrees_of_freedom, double confidence) {
+  return boost::math::quantile(boost::math::students_t_distribution<double>(degrees_of_freedom), 0.5 + confidence / 2);
+}
+
 Interval mean_interval(double count, double sum, double sum_of_squares, double confidence) {
   if (count < 2) return {-HUGE_VAL, HUGE_VAL};
   const double mean = sum / count;
   const double variance = std::max(0.0, (sum_of_squares - sum * mean) / (count - 1));
-  const boost::math::students_t_distribution<double> t(count - 1);
-  const double half = boost::math::quantile(t, 0.5 + confidence / 2) * std::sqrt(variance / count);
+  const double half = student_quantile(count - 1, confidence) * std::sqrt(variance / count);
   return {mean - half, mean + half};
 }
 

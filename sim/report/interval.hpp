@@ -38,6 +38,12 @@ Interval anytime_interval(std::uint64_t hits, std::uint64_t runs, double confide
 /// how large one can be. Needs: exposure > 0.
 Interval rate_interval(double events, double exposure, double dispersion, double confidence);
 
+/// Clopper and Pearson's interval for a share of a number of trials that need not be whole. Needs: trials > 0.
+Interval share_interval(double share, double trials, double confidence);
+
+/// By which a standard error is multiplied for an interval's half width.
+double student_quantile(double degrees_of_freedom, double confidence);
+
 /// The mean of numbers whose sum and sum of squares are known, by Student's t.
 Interval mean_interval(double count, double sum, double sum_of_squares, double confidence);
 

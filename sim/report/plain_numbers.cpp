@@ -136,7 +136,8 @@ std::string change(const Estimate& difference, double unit, std::string_view uni
 std::string mean_words(const Estimate& mean, MetricUnit kind) {
   if (kind == MetricUnit::share) return percent(mean);
   const bool is_time = kind == MetricUnit::duration;
-  const TimeUnit unit = is_time ? unit_of(mean.value) : TimeUnit{1, ""};
+  const TimeUnit unit = is_time ? unit_of(mean.value) : TimeUnit{1, kind == MetricUnit::rate ? "/s" : ""};
+  if (mean.interval.width() == 0) return fmt::format("{}{}{}", three_digits(mean.value / unit.ns), is_time ? " " : "", unit.name);
   return fmt::format("{}{}{} ({} to {})", three_digits(mean.value / unit.ns), is_time ? " " : "", unit.name,
                      three_digits(mean.interval.low / unit.ns), three_digits(mean.interval.high / unit.ns));
 }

@@ -119,7 +119,7 @@ void write_counts(TextPage& page, const Summary& summary) {
   page.hanging(fmt::format("simulated {}: ", words_of(summary.simulated)),
                counted(counters.events, "event") + ", " + counted(counters.messages, "message") + ", " +
                    counted(counters.requests, "request") + ", " + counted(counters.timeouts, "timeout"));
-  if (summary.simulated < summary.duration)
+  if (summary.simulated < summary.duration && !summary.outgrew_trace)
     page.line(fmt::format("(stopped before the scenario's {})", words_of(summary.duration)));
   page.line(counted(summary.number("acquisitions"), "acquisition") + ", " +
             counted(summary.number("refusals"), "refusal") + ", " + counted(summary.number("releases"), "release") +
@@ -144,6 +144,7 @@ void write_counts(TextPage& page, const Summary& summary) {
                              words_of(Duration(summary.number("acquire_latency.p90"))),
                              words_of(Duration(summary.number("acquire_latency.p99"))),
                              words_of(Duration(summary.number("acquire_latency.max")))));
+  if (!summary.costs.empty()) page.hanging("costs: ", summary.costs);
   for (const bool waiting : {true, false})
     if (const std::string names = unmet_of(summary, waiting); !names.empty())
       page.hanging(waiting ? "still waiting at the end: " : "gave up: ", names);
@@ -185,7 +186,8 @@ void write_verdict(TextPage& page, const Summary& summary) {
 /// What a brief page has in place of the numbers and the lists of violations and expectations.
 void write_brief(TextPage& page, const Summary& summary, bool is_changed) {
   page.part(Shown::always);
-  if (summary.simulated < summary.duration)
+  if (summary.has_arrivals) page.hanging("Costs: ", summary.costs + '.');
+  if (summary.simulated < summary.duration && !summary.outgrew_trace)
     page.paragraph(fmt::format("The run stopped after {} of the scenario's {}.", words_of(summary.simulated),
                                words_of(summary.duration)));
   if (summary.number("jobs") > 0) page.paragraph(words_of_jobs(summary) + ".");
@@ -440,7 +442,7 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
 
   Json numbers = Json::object();
   for (const Metric& metric : summary.numbers)
-    numbers[metric.name] = metric.is_share ? Json(static_cast<double>(metric.value) * 1e-9) : Json(metric.value);
+    numbers[metric.name] = metric.is_share || metric.is_in_millionths ? Json(metric.number()) : Json(metric.value);
 
   Json line = {{"scenario", summary.name},
                {"file", summary.file},

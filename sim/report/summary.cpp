@@ -15,11 +15,13 @@
 #include "sim/analysis/progress.hpp"
 #include "sim/check/words.hpp"
 #include "sim/child/lock_command.hpp"
+#include "sim/scenario/cost/costs.hpp"
 #include "sim/report/cause_json.hpp"
 #include "sim/report/caveat_lines.hpp"
 #include "sim/report/programs.hpp"
 #include "sim/report/text_timeline.hpp"
 #include "sim/scenario/format/warnings.hpp"
+#include "sim/scenario/format/workload.hpp"
 
 namespace lockstep {
 namespace {
@@ -39,6 +41,20 @@ std::string first_abandoned(const Run& run) {
   if (first == all.end() || !first->abandoned) return "";
   return std::string(run.trace.name_of(first->client)) + " at " + words_of(first->abandoned.at) + ", " +
          words_of(first->abandoned.at - first->granted.at) + " after acquiring " + quoted(run.trace, first->resource);
+}
+
+/// Empty unless there are enough acquires for them to mean something.
+std::string cost_words(const Scenario& scenario, const cost::Costs& costs) {
+  constexpr std::uint64_t fewest = 20;
+  std::string text;
+  for (const char* name : {"throughput", "served", "acquire_latency.mean", "acquire_latency.p99", "longest_outage", "fairness", "messages_per_grant"}) {
+    const CostMetric metric = cost_metric(name).value_or(CostMetric());
+    const std::optional<std::int64_t> value = costs.value_with_unfinished(metric);
+    if (!value || costs.acquires < fewest) continue;
+    text += fmt::format("{}{} {}{}", text.empty() ? "" : ", ", title_of_metric(name), costs.is_lower_bound(metric) ? "at least " : "",
+                        words_of_metric(scenario, name, *value));
+  }
+  return text.empty() || scenario.warm_up == 0s ? text : text + ", after a warm-up of " + words_of(scenario.warm_up);
 }
 
 std::vector<UnmetWish> unmet_wishes(const Scenario& scenario, const Run& run) {
@@ -105,6 +121,9 @@ Summary summarise(const Scenario& scenario, const Run& run) {
                   .servers = run.servers};
   const Metrics metrics(run, scenario);
   summary.numbers = metrics.all();
+  summary.costs = cost_words(scenario, *metrics.costs());
+  summary.has_arrivals = has_endless_arrivals(scenario) && !summary.costs.empty();
+  summary.outgrew_trace = run.costs != nullptr;
   summary.expectations = judge(scenario, run, metrics);
   for (const Violation& violation : run.violations)
     ++summary.violation_counts[static_cast<std::size_t>(violation.check)];

@@ -73,6 +73,8 @@ struct Summary {
   std::vector<analysis::Caveat> caveats{};
   bool is_strict = false;  ///< a caveat that is not intended is a failure
   std::shared_ptr<const CauseJson> cause_json{};
+  std::string costs{};  ///< throughput, waits and so on; empty in a run with few acquires
+  bool has_arrivals = false, outgrew_trace = false;
 
   bool ok() const;
   /// The number of that name, or zero when the run has none.

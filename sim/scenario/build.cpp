@@ -1,6 +1,7 @@
 #include "sim/scenario/build.hpp"
 
 #include <functional>
+#include <list>
 #include <map>
 #include <set>
 #include <string>
@@ -13,6 +14,8 @@
 #include "sim/services/list/words.hpp"
 #include "sim/scenario/format/client_defaults.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
+#include "sim/scenario/format/step_search.hpp"
+#include "sim/scenario/format/workload.hpp"
 #include "sim/scenario/program.hpp"
 #include "sim/scenario/triggers.hpp"
 
@@ -94,6 +97,8 @@ struct BuiltWorld::Parts {
   void fill(const StoreSpec& store, const AddRegister& add);
   void add_records_of_jobs(const StoreSpec& store, const AddRegister& add);
   void name_locks();
+  Resource declare_lock(const std::string& name);
+  void bind_draws(std::vector<BoundStep>& bound, const ClientSpec& client, Stream* shared);
   const LockPlace& place_of(const ClientSpec& client);
   void add_clients();
   void add_faults();
@@ -112,6 +117,11 @@ struct BuiltWorld::Parts {
   std::unique_ptr<Installation> installation;
   std::vector<Job> jobs;
   std::unique_ptr<JobQueue> queue;
+  std::vector<std::unique_ptr<ArrivalQueue>> arrival_queues;
+  bool has_tokens = false;
+  std::map<std::string, LockSet> lock_sets;
+  std::list<Stream> lock_streams;
+  std::list<LockDraw> lock_draws;
   std::vector<std::vector<BoundStep>> steps;
   std::vector<std::unique_ptr<ClientProgram>> programs;
   World world;
@@ -211,11 +221,42 @@ void BuiltWorld::Parts::collect_locks(const std::vector<Step>& from, std::vector
   }
 }
 
+Resource BuiltWorld::Parts::declare_lock(const std::string& name) {
+  const Resource lock = resource(name);
+  if (!has_tokens) return lock;
+  const Resource counter = resource(name + ":token");
+  for (auto& [nodes, place] : places) {
+    if (place.counters.size() <= lock.value) place.counters.resize(lock.value + 1);
+    place.counters[lock.value] = counter;
+  }
+  return lock;
+}
+
+void BuiltWorld::Parts::bind_draws(std::vector<BoundStep>& bound, const ClientSpec& client, Stream* shared) {
+  if (!any_step(client.does, [](const Step& step) { return step.one_of.count > 0; })) return;
+  Stream* const stream =
+      shared != nullptr ? shared : &lock_streams.emplace_back(world.choices().stream_of_parts({"client/", client.name, "/lock"}));
+  std::vector<BoundStep*> all;
+  for (BoundStep& step : bound) all.push_back(&step);
+  for (std::size_t i = 0; i < all.size(); ++i)
+    for (BoundStep& inner : all[i]->body) all.push_back(&inner);
+  for (BoundStep* acquire : all) {
+    const Step& step = *acquire->step;
+    if (step.one_of.count == 0) continue;
+    LockSet& locks =
+        lock_sets.try_emplace(step.name, step.name, [this](const std::string& name) { return declare_lock(name); }).first->second;
+    LockDraw& draw = lock_draws.emplace_back(LockDraw{&locks, ZipfSampler(step.one_of), stream});
+    acquire->draw = &draw;
+    for (BoundStep* use : all)
+      if (use->step->name == step.name && !use->store) draw.uses.push_back(&use->resource);
+  }
+}
+
 void BuiltWorld::Parts::name_locks() {
   LockPlace& place = places[{}];
   std::vector<std::string> names;
   std::set<std::string> seen;
-  bool has_tokens = scenario.algorithm.fencing;
+  has_tokens = scenario.algorithm.fencing;
   for (const ClientSpec& client : scenario.clients) {
     collect_locks(client.does, names, seen);
     has_tokens = has_tokens || scenario.algorithm_of(client).fencing;
@@ -224,12 +265,7 @@ void BuiltWorld::Parts::name_locks() {
     std::string name = job_lock_name(*scenario.jobs, static_cast<std::uint64_t>(job.number));
     if (seen.insert(name).second) names.push_back(std::move(name));
   }
-  for (const std::string& name : names) {
-    const Resource lock_name = resource(name);
-    if (!has_tokens) continue;
-    if (place.counters.size() <= lock_name.value) place.counters.resize(lock_name.value + 1);
-    place.counters[lock_name.value] = resource(name + ":token");
-  }
+  for (const std::string& name : names) declare_lock(name);
   for (Job& job : jobs) job.lock = resource(job_lock_name(*scenario.jobs, static_cast<std::uint64_t>(job.number)));
   place.nodes = installation->addresses();
   place.has_failover = std::any_of(place.nodes.begin(), place.nodes.end(), is_place);
@@ -280,6 +316,10 @@ void BuiltWorld::Parts::add_clients() {
   programs.reserve(scenario.clients.size());
   Stream ahead = scenario.jobs ? world.choices().stream("jobs/clocks") : Stream();
   for (const ClientSpec& spec : scenario.clients) {
+    const ArrivalsSpec* const arrivals = arrivals_of(scenario, programs.size());
+    const bool is_pooled = arrivals != nullptr && arrivals->is_endless;
+    if (is_pooled && arrivals->first == programs.size())
+      arrival_queues.push_back(std::make_unique<ArrivalQueue>(world, *arrivals));
     ClockStart clocks = clock_start(spec.clock);
     if (scenario.jobs && programs.size() >= scenario.jobs->first_worker)
       clocks.wall_offset += ahead.duration(scenario.jobs->clocks_ahead);
@@ -288,12 +328,14 @@ void BuiltWorld::Parts::add_clients() {
     if (auto router = installation->router(spec.name)) client.set_router(std::move(router));
     int lines = 0;
     steps.push_back(bind(spec.does, lines));
+    bind_draws(steps.back(), spec, is_pooled ? &arrival_queues.back()->streams().locks : nullptr);
     const LockOptions& lock = scenario.algorithm_of(spec);
     const Algorithm* algorithm = substitutes.lock ? substitutes.lock(lock.name) : find_algorithm(lock.name);
     if (algorithm == nullptr) throw RunError("there is no lock \"" + lock.name + "\"");
     if (const ServerDeath death = server_death_of(scenario, spec, *algorithm); death != ServerDeath::unnoticed)
       world.network().tell_of_deaths(client.id(), death, spec.reconnect, spec.name);
     programs.push_back(std::make_unique<ClientProgram>(world, *algorithm, lock, place_of(spec), spec, steps.back()));
+    if (is_pooled) programs.back()->serves(*arrival_queues.back());
     client.set_program([program = programs.back().get()](Client& view) { return program->run(view); });
     if (spec.on_shutdown == OnNews::act)
       client.set_farewell([program = programs.back().get()](Client& view) { return program->take_leave(view); });
@@ -305,6 +347,7 @@ void BuiltWorld::Parts::add_clients() {
       programs[i]->does_jobs(*queue, *scenario.jobs, store);
   }
   for (const ArrivalsSpec& arrivals : scenario.arrivals) {
+    if (arrivals.is_endless) continue;
     Stream draws = world.choices().stream("population/" + arrivals.population + "/interarrival");
     Duration begins{0};
     for (std::size_t i = arrivals.first; i < arrivals.first + arrivals.count; ++i) {
@@ -315,7 +358,7 @@ void BuiltWorld::Parts::add_clients() {
 }
 
 std::vector<std::pair<ProcessId, ProcessId>> BuiltWorld::Parts::directions(const FaultSpec& spec) {
-  if (spec.groups.empty()) return {};
+  if (spec.groups.empty() || spec.aim != FaultAim::none) return {};
   const std::vector<std::string>& left = spec.groups.front();
   std::vector<std::string> right;
   if (spec.groups.size() > 1) {
@@ -355,7 +398,13 @@ Fault BuiltWorld::Parts::resolve(const FaultSpec& spec) {
               .wall = spec.wall,
               .monotonic = spec.monotonic,
               .data_kept = spec.data_kept,
-              .name = spec.name};
+              .name = spec.name,
+              .aim = spec.aim,
+              .one_way = spec.one_way};
+  if (spec.aim != FaultAim::none && !spec.groups.empty()) {
+    for (const std::string& name : spec.groups.front()) fault.processes.push_back(processes.at(name));
+    for (const std::string& name : spec.groups.back()) fault.peers.push_back(processes.at(name));
+  }
   for (const std::string& name : spec.processes) fault.processes.push_back(processes.at(name));
   if (const OwnFault* own = own_fault(spec.kind))
     fault.own = own->make(spec.own, spec.lock.empty() ? Resource() : resource(spec.lock));
@@ -378,7 +427,7 @@ void BuiltWorld::Parts::add_faults() {
   faults.reserve(scenario.faults.size());
   for (const FaultSpec& spec : scenario.faults) {
     Fault fault = resolve(spec);
-    if (!spec.rate || spec.processes.empty()) {
+    if (!spec.has_rate_per_process()) {
       faults.push_back(std::move(fault));
       continue;
     }
@@ -398,7 +447,7 @@ void BuiltWorld::Parts::add_faults() {
 namespace {
 
 std::size_t injected_copies(const FaultSpec& spec) {
-  return spec.rate ? std::max<std::size_t>(spec.processes.size(), 1) : 1;
+  return spec.has_rate_per_process() ? spec.processes.size() : 1;
 }
 
 }  // namespace
@@ -412,6 +461,12 @@ void BuiltWorld::filter_faults(FaultFilter filter) {
     occurrence.fault = spec_of[occurrence.fault];
     return filter(occurrence);
   });
+}
+
+std::vector<TrueTime> BuiltWorld::queued_arrivals() const {
+  std::vector<TrueTime> all;
+  for (const auto& queue : parts_->arrival_queues) all.insert(all.end(), queue->queued().begin(), queue->queued().end());
+  return all;
 }
 
 std::vector<TrueTime> BuiltWorld::fault_begins() const {

@@ -33,6 +33,8 @@ class BuiltWorld {
   const ClientProgram& program(std::size_t client) const;
   /// When each of the scenario's faults first began; TrueTime::max(): it has not.
   std::vector<TrueTime> fault_begins() const;
+  /// When those came that no client has taken yet.
+  std::vector<TrueTime> queued_arrivals() const;
   /// The filter sees indices into the scenario's faults.
   void filter_faults(FaultFilter filter);
 

@@ -42,7 +42,9 @@ ClientProgram::ClientProgram(World& world, const Algorithm& algorithm, const Loc
 
 Task<void> ClientProgram::run(Client& client) {
   Memory memory(*this);  // lives in this frame, so a crash takes it along, with all that runs in the background
-  if (world_->simulator().now() == TrueTime()) {
+  if (arrivals_ != nullptr) {
+    co_await await_arrival(client);  // so that a client that is never needed opens no session
+  } else if (world_->simulator().now() == TrueTime()) {
     const Duration starts = begins_ ? *begins_ : starts_.duration(spec_->starts);
     if (spec_->starts_by == StartsBy::wall_clock)
       co_await wait_for_wall_clock(client, starts);
@@ -59,6 +61,7 @@ Task<void> ClientProgram::run(Client& client) {
 }
 
 Task<void> ClientProgram::do_all(Client& client) {
+  if (arrivals_ != nullptr) co_await serve_arrivals(client);
   if (jobs_ != nullptr && jobs_->every) co_await do_planned_jobs(client);
   if (jobs_ != nullptr && jobs_->between) co_await do_jobs(client);
   co_await run_steps(client, *steps_);
@@ -97,6 +100,11 @@ Task<ClientProgram::Flow> ClientProgram::run_steps(Client& client, const std::ve
     // A fault that a fact has just triggered takes effect here, before the client looks at any clock.
     co_await client.strand().checkpoint();
     const std::span<const BoundStep> rest = std::span(steps).subspan(i);
+    if (bound.draw != nullptr) [[unlikely]] {
+      // A refused acquire may have left the round before its release.
+      if (const Held* left = held(bound.resource); left != nullptr && !left->granted) forget(client, *left);
+      if (held(bound.resource) == nullptr) bound.draw->next();
+    }
     if (skips(rest)) continue;
     world_->recorder().record_position(client.process().id(), CodePosition::Kind::step, bound.line);
     switch (step.kind) {
@@ -113,13 +121,13 @@ Task<ClientProgram::Flow> ClientProgram::run_steps(Client& client, const std::ve
         co_await extend(client, bound.resource);
         break;
       case StepKind::work: {
-        const Duration length = works_.duration(step.duration);
+        const Duration length = work_draws_->duration(step.duration);
         enter_unlocked(client);
         co_await work(client, length);
         break;
       }
       case StepKind::sleep: {
-        const Duration length = sleeps_.duration(step.duration);
+        const Duration length = sleep_draws_->duration(step.duration);
         if (listens() && innermost() != nullptr)
           co_await sleep_watching(client, length);
         else
@@ -383,6 +391,7 @@ void ClientProgram::record(Client& client, FactKind kind, const Held& held, Outc
             .acquisition = held.acquisition};
   switch (kind) {
     case FactKind::acquire_started:
+      fact.extra = std::exchange(memory_->queued_for, Duration(0)).count();
       if (algorithm_->others_max != nullptr) fact.value = algorithm_->others_max(*options_);
       if (algorithm_->terms_are_declared)
         fact.value = declared_others_max(memory_->declaration != nullptr ? memory_->declaration->terms : algorithm_->terms, client);

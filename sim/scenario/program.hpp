@@ -13,8 +13,10 @@
 
 #include "algorithms/registry.hpp"
 #include "sim/model/world.hpp"
+#include "sim/scenario/arrival_queue.hpp"
 #include "sim/scenario/format/scenario.hpp"
 #include "sim/scenario/jobs.hpp"
+#include "sim/scenario/lock_draws.hpp"
 
 namespace lockstep {
 
@@ -25,6 +27,7 @@ struct BoundStep {
   NodeId store{};       ///< for steps that ask a store
   std::vector<BoundStep> body;
   int line = 0;         ///< see CodePosition; zero: a step of a job
+  const LockDraw* draw = nullptr;  ///< of an acquire of one of several locks
 };
 
 /// The steps of a worker's job: the same for all, with the lock, the register and the length of the one that it is at.
@@ -53,6 +56,8 @@ class ClientProgram final : private LeaseHolder {
   void record_write_starts() { records_write_starts_ = true; }
   /// Instead of steps it does jobs, one after the other. `store` is asked if they write.
   void does_jobs(JobQueue& queue, const JobsSpec& jobs, NodeId store);
+  /// It runs its steps once for each arrival that it takes.
+  void serves(ArrivalQueue& arrivals);
   /// The whole program; started again from here after a crash and restart.
   Task<void> run(Client& client);
   /// Instead of the rest: gives up what it was doing, and releases the locks that it has, the last one first.
@@ -106,6 +111,7 @@ class ClientProgram final : private LeaseHolder {
     MonotonicTime timer = MonotonicTime::max();  // when the present sleep step is due
     Duration paused_before_timer{0};             // how long the process had been paused when that step began
     bool was_turned_away = false;  // by the store, since the present job began
+    Duration queued_for{0};        // the present arrival, until its first acquire has recorded that
     Task<void> doing;       // owns every call of the lock but renewals; is destroyed first, since it uses the rest
   };
 
@@ -129,6 +135,8 @@ class ClientProgram final : private LeaseHolder {
 
   Task<void> do_all(Client& client);
   Task<void> release_all_and_end(Client& client);
+  Task<void> await_arrival(Client& client);
+  Task<void> serve_arrivals(Client& client);
   Task<void> do_jobs(Client& client);
   Task<void> do_planned_jobs(Client& client);
   Task<void> do_job(Client& client, Job& job);
@@ -173,6 +181,8 @@ class ClientProgram final : private LeaseHolder {
   const std::vector<BoundStep>* steps_;
   std::optional<Duration> begins_;
   Stream starts_, works_, sleeps_;
+  Stream *work_draws_ = &works_, *sleep_draws_ = &sleeps_;
+  ArrivalQueue* arrivals_ = nullptr;
   std::optional<Stream> scheduling_;  // few runs need it
   bool watches_;
   bool records_write_starts_ = false;

@@ -9,9 +9,11 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/check/words.hpp"
 #include "sim/child/lock_command.hpp"
+#include "sim/scenario/cost/costs.hpp"
 #include "sim/kernel/assert.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/scenario/build.hpp"
+#include "sim/scenario/format/workload.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/lock_keys.hpp"
 #include "sim/scenario/program_name.hpp"
@@ -77,6 +79,31 @@ class Audience : public Recorder::Watcher {
   std::uint64_t asked_at_ = 0;
 };
 
+/// Goes on to `end`, and forgets each fact once it is measured. `traced` is the run so far.
+std::shared_ptr<const cost::Costs> run_untraced(BuiltWorld& built, const Scenario& scenario, const RunOptions& options,
+                                                const Trace& traced, TrueTime end) {
+  World& world = built.world();
+  Trace& trace = world.trace();
+  trace.defer_digest();
+  cost::Meter meter(scenario, trace, *options.costs, end.since_zero(), true);
+  meter.read(traced.facts());
+  meter.log().forget_overlaps();
+  for (bool is_over = false; !is_over; trace.forget_facts()) {
+    is_over = world.run_until(end, events_unseen);
+    meter.read(trace.facts());
+    if (options.untraced_progress) options.untraced_progress(world.simulator().now());
+    const bool has_many_events = static_cast<double>(world.simulator().executed()) > limits::untraced_events;
+    if (has_many_events || trace.payload_count() > limits::untraced_payloads)
+      throw TooMuchWork(fmt::format("{}: stopped at {} of {}, after {}, which exceeds the limit of a run: shorten it",
+                                    scenario.file, words_of(world.simulator().now()), format_duration(scenario.duration),
+                                    has_many_events ? fmt::format("{} simulator events", world.simulator().executed())
+                                                    : fmt::format("{} commands and replies", trace.payload_count())));
+  }
+  auto costs = std::make_shared<cost::Costs>(meter.finish(built.queued_arrivals(), world.network().delivered()));
+  if (options.costs->sink) costs->names = std::make_shared<const Trace>(trace);
+  return costs;
+}
+
 Run simulate(const Scenario& scenario, const RunOptions& options, bool has_user_lock = false) {
   Run result;
   result.seed = options.seed.value_or(scenario.seed);
@@ -87,7 +114,8 @@ Run simulate(const Scenario& scenario, const RunOptions& options, bool has_user_
   if (options.fault_filter) built.filter_faults(options.fault_filter);
   if (options.defers_digest) world.trace().defer_digest();
   if (options.records_details) world.recorder().switch_details_on();
-  const TrueTime end(options.until ? std::min(*options.until, scenario.duration) : scenario.duration);
+  const TrueTime last(options.until ? std::min(*options.until, scenario.duration) : scenario.duration);
+  const TrueTime end = std::min(last, TrueTime(traced_length(scenario)));
   std::optional<Audience> audience;  // sees the last fact, too
   if (options.observers.empty()) {
     while (!world.run_until(end, events_unseen)) check_size(world, scenario, options.events_max);
@@ -115,7 +143,13 @@ Run simulate(const Scenario& scenario, const RunOptions& options, bool has_user_
                               .waited = Duration(static_cast<std::int64_t>(server->queue_area()))});
   }
   result.choices = world.choices().recorded();
-  result.trace = std::move(world.trace());
+  result.queued_arrivals = built.queued_arrivals();
+  if (end < last && options.costs != nullptr && options.observers.empty()) {
+    result.trace = world.trace().split();
+    result.costs = run_untraced(built, scenario, options, result.trace, last);
+  } else {
+    result.trace = std::move(world.trace());
+  }
   result.history = History(result.trace);
   if (has_user_lock && attribute_keys_to_locks(result.trace, result.history)) result.history = History(result.trace);
   result.bounds = scenario.bounds;
@@ -137,6 +171,8 @@ const Algorithm* user_lock_in(const Scenario& scenario) {
 }
 
 }  // namespace
+
+std::uint64_t Run::late_overlaps() const { return costs == nullptr ? 0 : costs->locks.overlaps; }
 
 Run run(const Scenario& scenario, const RunOptions& options) {
   const Algorithm* user_lock = user_lock_in(scenario);

@@ -22,6 +22,11 @@
 
 namespace lockstep {
 
+namespace cost {
+struct Query;
+struct Costs;
+}  // namespace cost
+
 /// What an observer sees.
 struct RunProgress {
   const Fact* fact = nullptr;  ///< has just been recorded, as the last of the trace; null: nothing has happened for long
@@ -49,6 +54,9 @@ struct RunOptions {
   bool records_details = false;        ///< for pictures: sim/trace/detail.hpp
   bool defers_digest = false;  ///< for a run whose digest is seldom asked for
   FaultFilter fault_filter{};  ///< sees each occurrence of the scenario's faults, and may omit it
+  /// A run ends where its trace does, at traced_length(). With this it goes on, and gives Run::costs. Not owned.
+  const cost::Query* costs = nullptr;
+  std::function<void(TrueTime)> untraced_progress{};  ///< is told now and then how far that part has got
 };
 
 /// A run that grew beyond the limits, though the estimate of its scenario was below. What it says names the scenario, and
@@ -95,6 +103,12 @@ struct Run {
   std::vector<TrueTime> fault_begins{};  ///< when each of the scenario's faults first fired; TrueTime::max(): never
   bool is_real = false;  ///< of `lockstep confirm`: the lock and its servers were real processes
   std::optional<TestFailure> test_failure{};  ///< of an application test, which counts as real: its code is
+  std::vector<TrueTime> queued_arrivals{};    ///< when those came that no client had taken at the end
+  /// Of the whole run, only if it went on beyond its trace. All else is about the traced part.
+  std::shared_ptr<const cost::Costs> costs{};
+
+  /// Grants after the end of the trace that gave a lock a holder too many. They are not among the violations.
+  std::uint64_t late_overlaps() const;
 };
 
 /// Runs a validated scenario once.

@@ -66,7 +66,8 @@
 //   -- locks, as their users see them --
 //   acquire_started      client     -          resource, acquisition, value: so many others may have the lock with it
 //                                              (0: it wants it for itself; INT64_MAX: any number); outcome: no it holds a
-//                                              lock, and gives up instead of waiting for this one
+//                                              lock, and gives up instead of waiting for this one; extra: ns that its
+//                                              arrival has waited for a free client
 //   granted              client     -          resource, acquisition, token: owner token, value: end of validity as a
 //                                              reading of `clock` in ns (INT64_MAX: never ends), extra: fencing token
 //   refused              client     -          resource, acquisition: gave up, or was told no

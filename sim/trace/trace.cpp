@@ -1,5 +1,6 @@
 #include "sim/trace/trace.hpp"
 #include <algorithm>
+#include <utility>
 
 namespace lockstep {
 
@@ -16,6 +17,14 @@ Resource Trace::declare_resource(std::string name) {
 PayloadId Trace::add_payload(std::shared_ptr<const Payload> payload) {
   payloads_.push_back(std::move(payload));
   return static_cast<PayloadId>(payloads_.size());
+}
+
+Trace Trace::split() {
+  std::vector<Fact> facts = std::exchange(facts_, {});
+  Trace so_far = *this;
+  so_far.facts_ = std::move(facts);
+  forget_facts();
+  return so_far;
 }
 
 std::int64_t Trace::note_of(std::size_t fact) const {

@@ -120,6 +120,16 @@ class Trace {
   std::span<const CodePosition> positions() const { return positions_; }
   void add_position(const CodePosition& position) { positions_.push_back(position); }
 
+  /// For a run that goes on without a trace. Names and payloads stay, since messages in flight refer to them.
+  void forget_facts() {
+    facts_.clear();
+    notes_.clear();
+    lua_marks_.clear();
+  }
+  /// The trace so far. This one goes on as after forget_facts().
+  Trace split();
+  std::size_t payload_count() const { return payloads_.size(); }
+
   std::span<const Fact> facts() const { return facts_; }
   std::uint64_t digest() const;
   /// Appending gets faster, and each digest() reads all facts.

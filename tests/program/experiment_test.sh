@@ -84,7 +84,7 @@ write rare.json '"metrics": ["acquire_latency.max"], "expect": {"numbers": {"acq
 rarely rare.json --with /algorithm/ttl=45s
 says text "1 failed"
 says text "counting the waits that are unfinished"
-says text "leaves out clients that never got the lock"
+says text "Acquire latency max: ≥ 40 s"
 
 # Each run that misses a violation is counted: with the advised duration, as many have one.
 write rare.json '"checks": ["data"], "expect": {"probability": {"data": "< 60%"}}'

@@ -22,6 +22,13 @@ cmp out alone.txt || fail "3 ranks, then 2: differs"
 "$lockstep" sweep calm.json --vary /network/one_way_delay=1ms..8ms*2 --runs 20000 --journal journal.jsonl >out
 cmp out alone.txt || fail "3 ranks, then 2, then none: differs"
 
+# So do pooled percentiles, and figures over time.
+failure="$source_folder/experiments/leader-failure.json"
+"$lockstep" sweep "$failure" --runs 6 --estimate acquire_latency.p99 --out alone.html >alone.txt
+mpirun --oversubscribe -n 3 "$lockstep" sweep "$failure" --runs 6 --estimate acquire_latency.p99 --out ranks.html </dev/null >out 2>err ||
+  fail "mpirun with costs failed: $(cat err)"
+cmp alone.html ranks.html || fail "3 ranks have other costs"
+
 # Bad input ends all ranks.
 if ranks 3 --runs 0 >out 2>err; then fail "expected --runs 0 to be refused"; fi
 says err "--runs: expected a whole number"

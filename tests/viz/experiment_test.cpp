@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <catch2/catch_test_macros.hpp>
+#include <cmath>
 #include <filesystem>
 #include <fstream>
 #include <random>
@@ -225,6 +226,38 @@ TEST_CASE("an experiment made by clicks has time to finish, and its renewals and
   }
   CHECK(renewing >= 4);
   for (const Json& point : printed_json({"sweep", artefact("clicked.json")})) CHECK(point.at("caveats").empty());
+}
+
+TEST_CASE("the form sets the workload and the figures, and shows the costs of lockstep sweep") {
+  const auto throughput_of = [](Researcher& user) {
+    user.save("costs.json");
+    for (const Json& point : printed_json({"sweep", artefact("costs.json")}))
+      for (const Json& estimate : point.value("estimates", Json::array()))
+        if (estimate.at("text") == "throughput") {
+          const double value = estimate.at("pooled").at("value");
+          user.act("experiment.show", "throughput");
+          CHECK(user.tooltips().begin()->second.find(chart::value_text(value, MetricUnit::rate)) != std::string::npos);
+          return value;
+        }
+    return 0.0;
+  };
+  Researcher user("", 1920);
+  user.open_values(Json::parse(R"({"duration": "60s", "algorithm": {"name": "set-token", "retry_count": "forever"},
+    "clients": {"a": {"does": [{"acquire": "L"}, {"work": "1s"}, {"release": "L"}]}}})"),
+                   "one-job.json");
+  user.push("experiment");
+  user.choose("runs/50");
+  user.choose("measure/throughput");
+  user.choose("workload/loop");
+  user.act("experiment.workload", "hold=100ms");
+  user.act("experiment.workload", "think=400ms");
+  CHECK(std::fabs(throughput_of(user) - 2) < 0.05);
+
+  user.choose("workload/arrivals");
+  user.act("experiment.workload", "rate=3/s");
+  user.choose("figure/wait_distribution");
+  CHECK(std::fabs(throughput_of(user) - 3) < 0.15);
+  CHECK(figure_names(user.save("costs.json")).back() == "wait_distribution");
 }
 
 TEST_CASE("a saved experiment fails without its fix, also if that helps only in part") {

@@ -95,7 +95,7 @@ RenewedScenario with_renewed_expectations(Json json, const Scenario& scenario, c
   renew_checks(renewed.expect, verdict);
   const Metrics metrics(*run, scenario);
   std::erase_if(renewed.expect.numbers, [&](const NumberExpectation& one) {
-    if (analysis::judge_bound(one, metrics, *run).holds) return false;
+    if (analysis::judge_bound(one, metrics).holds) return false;
     notes.push_back("dropped " + one.text);
     return true;
   });

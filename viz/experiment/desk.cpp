@@ -19,6 +19,7 @@ Json first_experiment(const Json& scenario, const std::string& file, bool is_scr
                 {"checks", Json::array({"two_holders"})}};
   if (first["variants"].empty()) first.erase("variants");
   if (scenario.contains("storage") || scenario.contains("stores")) first["checks"].push_back("data");
+  if (!is_scripted) first["metrics"] = Json::array({"served"});
   return first;
 }
 
@@ -105,7 +106,7 @@ Json ExperimentDesk::with_part(const char* key, const Json& value) const {
   if (std::string_view(key) == "parameters") label_parameters(next, experiment_part(file_, "parameters"), lab_->file());
   experiment = experiment_after_edit(file_, next, lab_->file());
   // The order of a file that is written by hand.
-  for (const char* later : {"parameters", "labels", "checks", "metrics", "expect"})
+  for (const char* later : {"parameters", "labels", "checks", "metrics", "figures", "expect"})
     if (Json part = experiment.value(later, Json()); experiment.erase(later) > 0) experiment[later] = std::move(part);
   return next;
 }
@@ -121,9 +122,10 @@ void ExperimentDesk::set_part(const char* key, const Json& value) {
 
 std::vector<experiment::Measure> ExperimentDesk::measures(const Model& model) const {
   if (!runner_.results()) return {};
-  std::vector<experiment::Measure> chosen = experiment::chosen_measures(runner_.results()->report);
-  for (const experiment::Measure& measure : chosen)
-    if (measure.name == model.chart) return {measure};
+  std::vector<experiment::Measure> chosen = experiment::chosen_figures(runner_.results()->report);
+  for (const auto& measures : {chosen, experiment::chosen_measures(runner_.results()->report)})
+    for (const experiment::Measure& measure : measures)
+      if (measure.name == model.chart) return {measure};
   if (const std::optional<std::size_t> hit = hit_named(model.chart)) return {experiment::measure_of_check(*hit)};
   return chosen;
 }

@@ -136,7 +136,7 @@ class ExperimentPanel final : public Panel {
     for (const Metric& metric : metrics.all())
       if (std::none_of(measure_offers_.begin(), measure_offers_.end(),
                        [&](const auto& each) { return each.argument == metric.name; }))
-        measure_offers_.push_back({"experiment.show", metric.name, metric.name, "mean over runs"});
+        measure_offers_.push_back({"experiment.show", metric.name, metric.name, title_of_metric(metric.name)});
     model.open_palette("experiment.show");
   }
 
@@ -144,8 +144,10 @@ class ExperimentPanel final : public Panel {
   void show(Model& model, const std::string& name) {
     if (!desk_.open(model)) return;
     if (name.empty()) return ask_for_measure(model);
+    const bool is_series = name.ends_with("/time") || name == "wait_distribution" || name == "grants_per_client";
     if (Json metrics = experiment_part(desk_.file(), "metrics", Json::array());
-        name != "all" && !hit_named(name) && std::find(metrics.begin(), metrics.end(), name) == metrics.end()) {
+        name != "all" && !is_series && !hit_named(name) &&
+        std::find(metrics.begin(), metrics.end(), name) == metrics.end()) {
       model.notice = parse_question(name, model.whole_run()->scenario).error;
       if (!model.notice.empty()) return;
       metrics.push_back(name);

@@ -12,6 +12,7 @@
 #include "viz/editor/experiment/randomness.hpp"
 #include "viz/editor/experiment/variants.hpp"
 #include "viz/editor/process_edits.hpp"
+#include "viz/editor/system_edits.hpp"
 #include "viz/lab/hand.hpp"
 #include "viz/shell/controls.hpp"
 
@@ -49,14 +50,12 @@ std::string fault_line(Json fault) {
 }
 
 void draw_measure_choices(const Json& file, Ui& ui) {
-  const auto title_of_measure = [](std::string name) {
-    if (const std::optional<std::size_t> hit = hit_named(name)) return capitalised(hit_title(*hit));
-    std::replace_if(
-        name.begin(), name.end(), [](char c) { return c == '_' || c == '.'; }, ' ');
-    return capitalised(name);
+  const auto title_of_measure = [](const std::string& name) {
+    const std::optional<std::size_t> hit = hit_named(name);
+    return capitalised(hit ? hit_title(*hit) : title_of_metric(name));
   };
-  std::vector<std::string> names = {"two_holders",         "data",    "stuck_lock", "availability",
-                                    "acquire_latency.p99", "messages"};
+  std::vector<std::string> names = {"two_holders",         "data",          "stuck_lock", "served", "throughput",
+                                    "acquire_latency.p99", "longest_outage"};
   std::vector<std::string> chosen;
   for (const char* key : {"checks", "metrics"})
     for (const Json& name : experiment_part(file, key, Json::array())) {
@@ -71,6 +70,12 @@ void draw_measure_choices(const Json& file, Ui& ui) {
     if (const std::string title = title_of_measure(name);
         toggles.add(in_form("measure", name), title, std::count(chosen.begin(), chosen.end(), title) > 0))
       ui.ask("experiment.measure", name);
+  const std::vector<std::string> figures = figure_names(file);
+  for (const auto& [name, title] : {std::pair("throughput/time", "Throughput over time"),
+                                    {"wait_distribution", "Distribution of waits"},
+                                    {"grants_per_client", "Grants per client"}})
+    if (toggles.add(in_form("figure", name), title, std::count(figures.begin(), figures.end(), name) > 0))
+      ui.ask("experiment.figure", name);
 }
 
 void draw_run_choices(const Json& file, Ui& ui) {
@@ -96,6 +101,8 @@ void draw_run_choices(const Json& file, Ui& ui) {
 void ExperimentForm::prepare(const ExperimentDesk& desk) {
   const std::string& path = desk.lab().file();
   scenario_ = editors_form(desk.file(), path);
+  workload_kind_ = workload_kind(scenario_);
+  workload_ = workload_fields(scenario_);
   const VariantMaker maker(desk.file(), path);
   locks_ = maker.locks();
   problems_.clear();
@@ -179,6 +186,27 @@ void ExperimentForm::draw_settings(Ui& ui) {
   if (button(ui, "experiment/form/add-setting", "Another setting\u2026")) ui.ask("experiment.vary");
 }
 
+void ExperimentForm::draw_workload(Ui& ui) {
+  if (workload_.empty()) return;
+  ui.heading("Workload");
+  ToggleRow toggles(ui);
+  for (const EditChoice& kind :
+       {EditChoice{"once", "Once", "Each client runs its steps once"},
+        {"loop", "In a loop", "Each client repeats its steps to the end of the run"},
+        {"arrivals", "Arrivals", "Clients arrive at a rate, without end, and run the first one's steps once"}})
+    if (toggles.add(in_form("workload", kind.name), kind.label, workload_kind_ == kind.name, kind.help))
+      ui.ask("experiment.workload", kind.name);
+  for (const WorkloadField& field : workload_) {
+    ImGui::AlignTextToFramePadding();
+    ui.words(field.label);
+    ImGui::SameLine(ui.em(5));
+    if (const auto typed = fields_.draw(in_form("workload", field.name), field.value, ui))
+      ui.ask("experiment.workload", field.name + '=' + *typed);
+    if (!ImGui::IsItemActive() && (field.name == "think" || field.name == "hold"))
+      explain_item(ui, "A time such as 50ms, or ~50ms for an exponential one with that mean");
+  }
+}
+
 void ExperimentForm::draw_randomness(const Json& file, Ui& ui) const {
   if (scenario_.is_null()) return;
   ui.heading("Random in each run");
@@ -203,6 +231,7 @@ void ExperimentForm::draw(const ExperimentDesk& desk, Ui& ui) {
   draw_settings(ui);
   draw_randomness(desk.file(), ui);
   draw_measure_choices(desk.file(), ui);
+  draw_workload(ui);
   draw_run_choices(desk.file(), ui);
   ui.heading("Title");
   if (const auto title = fields_.draw("experiment/form/title", label_of(desk.file().value("title", Json(""))), ui))

@@ -4,6 +4,7 @@
 #include <map>
 
 #include "viz/editor/experiment/settings.hpp"
+#include "viz/editor/experiment/workload.hpp"
 #include "viz/experiment/desk.hpp"
 #include "viz/panels/editor_fields.hpp"
 
@@ -23,6 +24,7 @@ class ExperimentForm {
   void draw_locks(const Json& file, Ui& ui) const;
   void draw_varied(const Varied& varied, Ui& ui);
   void draw_settings(Ui& ui);
+  void draw_workload(Ui& ui);
   void draw_randomness(const Json& file, Ui& ui) const;
 
   std::uint64_t version_ = 0;
@@ -30,6 +32,8 @@ class ExperimentForm {
   std::vector<std::string> locks_;
   std::map<std::string, std::string> problems_;  // of each variant that is offered; empty: none
   std::vector<Varied> varied_;
+  std::string workload_kind_;
+  std::vector<WorkloadField> workload_;
   TextFields fields_;
 };
 

@@ -5,6 +5,7 @@
 #include "viz/editor/experiment/randomness.hpp"
 #include "viz/editor/experiment/settings.hpp"
 #include "viz/editor/experiment/variants.hpp"
+#include "viz/editor/experiment/workload.hpp"
 #include "viz/editor/name_edits.hpp"
 #include "viz/experiment/desk.hpp"
 
@@ -45,6 +46,19 @@ void vary_setting(ExperimentDesk& desk, Model& model, const std::string& argumen
   desk.set_part("parameters", parameters);
 }
 
+/// The first figure of a file takes the place of the charts that it had, so those become figures too.
+void set_figure(ExperimentDesk& desk, const std::string& name, bool is_on) {
+  std::vector<Json> figures = listed_figures(desk.file());
+  if (figures.empty())
+    for (const char* key : {"checks", "metrics"})
+      for (const Json& measure : experiment_part(desk.file(), key, Json::array())) figures.push_back(measure);
+  std::erase_if(figures, [&name](const Json& one) { return name_of_figure(one) == name; });
+  if (is_on)
+    figures.push_back(name.ends_with("/time") ? Json{{"show", name.substr(0, name.rfind('/'))}, {"over", "time"}}
+                                              : Json(name));
+  desk.set_part("figures", figures);
+}
+
 void toggle_measure(ExperimentDesk& desk, Model& model, const std::string& name) {
   const std::optional<std::size_t> hit = hit_named(name);
   const char* key = hit ? "checks" : "metrics";
@@ -52,7 +66,20 @@ void toggle_measure(ExperimentDesk& desk, Model& model, const std::string& name)
   if (std::erase_if(names, [&](const Json& one) { return hit ? hit_named(label_of(one)) == hit : one == name; }) == 0)
     names.emplace_back(name);
   model.chart.clear();
+  const bool has_figures = desk.file()["experiment"].contains("figures");
   desk.set_part(key, names);
+  if (has_figures) set_figure(desk, name, std::find(names.begin(), names.end(), name) != names.end());
+}
+
+/// "METRIC/time", "wait_distribution" or "grants_per_client".
+void toggle_figure(ExperimentDesk& desk, Model& model, const std::string& name) {
+  const std::vector<std::string> names = figure_names(desk.file());
+  model.chart.clear();
+  set_figure(desk, name, std::find(names.begin(), names.end(), name) == names.end());
+}
+
+void change_workload(ExperimentDesk& desk, Model& model, const std::string& change) {
+  desk.lab().apply(model, [&](const Json& scenario) { return with_workload(scenario, change); });
 }
 
 void set_runs(ExperimentDesk& desk, Model& model, const std::string& argument) {
@@ -106,6 +133,8 @@ void add_form_actions(ActionList& list, ExperimentDesk& desk) {
   vary.offers = [&desk](const Model&) { return setting_offers(desk); };
   list.add(std::move(vary));
   list.add_unlisted(action("experiment.measure", "Add or remove a check or metric", "NAME", toggle_measure));
+  list.add_unlisted(action("experiment.figure", "Add or remove a figure", "NAME", toggle_figure));
+  list.add_unlisted(action("experiment.workload", "Change the workload", "KIND|FIELD=VALUE", change_workload));
   list.add_unlisted(action("experiment.runs", "The runs of each point", "N", set_runs));
   list.add_unlisted(action("experiment.random", "Add or remove a kind of randomness", "KIND", toggle_randomness));
   list.add_unlisted(action("experiment.title", "The experiment's title", "TEXT", set_title));

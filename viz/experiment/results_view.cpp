@@ -34,9 +34,11 @@ void ResultsView::pump(Model& model, const ExperimentDesk& desk) {
     if (results_) {
       const SweepReport& report = results_->report;
       lesson_ = desk.file().contains("lesson") ? desk.lab().branches().root().value("lesson", "") : "";
-      chosen_ = experiment::chosen_measures(report);
+      chosen_ = experiment::chosen_figures(report);
       for (const experiment::Measure& measure : measures_)
-        answers_.push_back(experiment::answer_about(report, measure));
+        if (measure.is_summary()) answers_.push_back(experiment::answer_about(report, measure));
+      if (answers_.empty())
+        answers_.push_back(experiment::answer_about(report, experiment::chosen_measures(report).front()));
       for (const std::string& variant : experiment::variant_names(report))
         if (report.incomplete.empty()) observed_[variant] = experiment::observed_expectations(report, variant);
       judged_ = experiment::judge(report);

@@ -75,7 +75,7 @@ class Prober {
 
   Scenario probe_scenario(std::vector<std::vector<Step>> programs) const {
     Scenario scenario = with_programs(scenario_, std::move(programs), std::min<Duration>(contract_.ttl / 10, 1s));
-    scenario.duration = 20s + 2 * lock_.retry_delay.quantile(0.99);
+    scenario.duration = 20s + 2 * lock_.settled_retry_delay().quantile(0.99);
     scenario.algorithm.extension.reset();
     return scenario;
   }
@@ -268,7 +268,7 @@ class Prober {
       contract_.tcp_keep_alive = std::min(keep_alive(scenario_.nodes.front()), limits::duration);
     contract_.grace = 500ms + 20 * delay_of_links({}, scenario_.network);
     contract_.patience = std::chrono::ceil<std::chrono::seconds>(
-        2 * slowest + lock_.lock_delay + 2 * lock_.retry_delay.quantile(0.99) + 4s + contract_.grace);
+        2 * slowest + lock_.lock_delay + 2 * lock_.settled_retry_delay().quantile(0.99) + 4s + contract_.grace);
   }
 
   const Scenario& scenario_;

@@ -106,8 +106,8 @@ bool LockJudge::is_split_by_scenario(const Call& call, TrueTime since) const {
   };
   const auto had_quorum = [&](const Call& one) { return one.had_quorum - since > contract_.ttl; };
   return contract_.voters > 1 && conditions_.has_fault_in_force() &&
-         hearing_.scenario.algorithm.retry_delay.is_constant() && std::any_of(calls_.begin(), calls_.end(), is_rival) &&
-         std::none_of(calls_.begin(), calls_.end(), had_quorum);
+         hearing_.scenario.algorithm.settled_retry_delay().is_constant() &&
+         std::any_of(calls_.begin(), calls_.end(), is_rival) && std::none_of(calls_.begin(), calls_.end(), had_quorum);
 }
 
 bool LockJudge::excuses_wait(const Call& call, Overdue wait) {

@@ -96,6 +96,16 @@ void word_pause(const CauseIndex& run, const FaultSpec& spec, Evidence& evidence
 }  // namespace
 
 Evidence fault_evidence(const CauseIndex& run, const FaultSpec& spec, const FaultOccurrence& fault) {
+  if (spec.aim != FaultAim::none) {
+    FaultSpec named = spec;
+    named.aim = FaultAim::none;
+    if (named.groups.empty()) return fault_evidence(run, named, fault);
+    named.groups.front() = {std::string(run.trace.name_of(fault.processes.front()))};
+    std::erase(named.groups.back(), named.groups.front().front());
+    Evidence evidence = fault_evidence(run, named, {fault.fault, fault.at, fault.lasts});
+    evidence.occurrence = fault;
+    return evidence;
+  }
   FaultSpec drawn = spec;
   if (spec.lasts && fault.lasts) drawn.lasts = Distribution::constant(*fault.lasts);
   drawn.probability = 1;

@@ -12,6 +12,9 @@
 #include "sim/input/problem.hpp"
 #include "sim/sweep/experiment/charts.hpp"
 #include "sim/sweep/report/experiment_page.hpp"
+#include "sim/report/progress.hpp"
+#include "sim/report/table.hpp"
+#include "sim/sweep/report/rows_csv.hpp"
 #include "sim/sweep/report/table.hpp"
 #include "sim/sweep/engine/seeds.hpp"
 
@@ -63,6 +66,8 @@ std::shared_ptr<SweepOutput> add_sweep_output(CLI::App& command) {
   command.add_option("--out", output->files, "Also write the report to this file: .csv, .jsonl, .html, or .svg for the chart; may be repeated")
       ->type_name("FILE")
       ->allow_extra_args(false);
+  command.add_option("--runs-csv", output->runs_csv, "Also write a row for each run there; this simulates the runs again")->type_name("OUT.csv");
+  command.add_option("--acquires-csv", output->acquires_csv, "Likewise a row for each acquire")->type_name("OUT.csv");
   CLI::Option* json =
       command.add_flag("--json", output->json, "Print one JSON line per point instead of the report");
   command.add_flag("--quiet", output->quiet, "Print only problems")->excludes(json);
@@ -83,12 +88,26 @@ std::optional<std::string> wrong_with(const SweepOutput& output, const std::vect
       if (is_same_file(file, output.files[j])) return "--out names " + quote(file) + " twice";
     if (std::optional<std::string> wrong = cannot_write(file)) return "--out: " + *wrong;
   }
-  if (output.junit.empty()) return std::nullopt;
-  for (const std::vector<std::string>* others : {&inputs, &output.files})
-    for (const std::string& other : *others)
-      if (is_same_file(output.junit, other)) return "--junit would overwrite " + quote(other);
-  if (std::optional<std::string> wrong = cannot_write(output.junit)) return "--junit: " + *wrong;
+  std::vector<std::string> taken = inputs;
+  taken.insert(taken.end(), output.files.begin(), output.files.end());
+  for (const auto& [flag, file] : {std::pair("--junit", output.junit), {"--runs-csv", output.runs_csv}, {"--acquires-csv", output.acquires_csv}}) {
+    if (file.empty()) continue;
+    for (const std::string& other : taken)
+      if (is_same_file(file, other)) return fmt::format("{} would overwrite {}", flag, quote(other));
+    if (std::optional<std::string> wrong = cannot_write(file)) return fmt::format("{}: {}", flag, *wrong);
+    taken.push_back(file);
+  }
   return std::nullopt;
+}
+
+static std::optional<std::string> write_rows(const std::string& file, CsvRows rows, const SweepReport& report, bool shows_progress,
+                                             const Console& console) {
+  if (file.empty()) return std::nullopt;
+  std::size_t runs = 0;
+  for (const PointFigures& point : report.figures) runs += static_cast<std::size_t>(point.runs);
+  Progress progress(console.err, shows_progress, runs, "runs for " + plain(file));
+  const RowsCsv csv = rows_csv(report, rows, default_jobs(), {.progress = [&progress](std::size_t done) { progress.show(done); }});
+  return csv.error.empty() ? write_file(file, csv.text) : "cannot write " + quote(file) + ": " + csv.error;
 }
 
 std::optional<std::string> publish(const SweepOutput& output, const SweepReport& report, const Console& console) {
@@ -110,8 +129,8 @@ std::optional<std::string> publish(const SweepOutput& output, const SweepReport&
         content = sweep_jsonl(report);
         break;
       case Format::svg: {
-        std::vector<experiment::Measure> measures = experiment::chosen_measures(report);
-        if (report.plan.hit != any_check) measures.resize(1);
+        const std::vector<experiment::Measure> measures =
+            report.plan.hit != any_check ? std::vector{experiment::measure_of_check(report.plan.hit)} : experiment::chosen_figures(report);
         content = chart::slide_svg(experiment::figure_of(report, measures).figure);
         break;
       }
@@ -122,7 +141,9 @@ std::optional<std::string> publish(const SweepOutput& output, const SweepReport&
     }
     if (std::optional<std::string> wrong = write_file(file, content)) return wrong;
   }
-  return std::nullopt;
+  const bool shows_progress = console.err_is_terminal && !output.quiet;
+  if (auto wrong = write_rows(output.runs_csv, CsvRows::runs, report, shows_progress, console)) return wrong;
+  return write_rows(output.acquires_csv, CsvRows::acquires, report, shows_progress, console);
 }
 
 ExitStatus status_of(const SweepReport& report) {

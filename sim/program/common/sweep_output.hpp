@@ -18,9 +18,10 @@ struct SweepOutput {
   bool quiet = false;
   bool details = false, strict = false;
   std::string junit;
+  std::string runs_csv, acquires_csv;
 };
 
-/// Adds --out, --json, --quiet, --details, --junit and --strict to a command.
+/// Adds --out, --runs-csv, --acquires-csv, --json, --quiet, --details, --junit and --strict to a command.
 std::shared_ptr<SweepOutput> add_sweep_output(CLI::App& command);
 
 /// What is wrong with the files' names, before any work is done; nothing: all is well. None may be one of `inputs`.

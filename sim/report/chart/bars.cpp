@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "sim/report/chart/canvas.hpp"
-#include "sim/report/chart_scale.hpp"
+#include "sim/report/chart/scales.hpp"
 
 namespace lockstep::chart {
 namespace {
@@ -35,10 +35,7 @@ void paint_bars(const Chart& chart, const Area& area, const Canvas& canvas) {
   float values = 0;
   for (const Cell& cell : chart.cells)
     if (cell.estimate) values = std::max(values, canvas.metrics.width(Face::strong, cell.text));
-  const Interval range = range_of(chart);
-  const ChartScale scale(range.low, range.high, area.left + layout.names + em * 0.6F, area.right - values - em / 2,
-                         false);
-  const auto x = [&scale](double value) { return static_cast<float>(scale(value)); };
+  const ValueAxis x(chart, area.left + layout.names + em * 0.6F, area.right - values - em / 2, 0);
 
   for (std::size_t i = 0; i < chart.cells.size(); ++i) {
     const Cell& cell = chart.cells[i];

@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "sim/report/chart/canvas.hpp"
+#include "sim/report/chart/scales.hpp"
 #include "sim/report/picture/sheet_svg.hpp"
 
 namespace lockstep::chart {
@@ -18,9 +19,15 @@ struct FormPainter {
 };
 
 const FormPainter& painter_of(const Chart& chart) {
-  static constexpr std::array<FormPainter, 3> painters = {
-      {{bars_height, paint_bars}, {curves_height, paint_curves}, {heat_map_height, paint_heat_map}}};
+  static constexpr std::array<FormPainter, 4> painters = {{{bars_height, paint_bars},
+                                                           {curves_height, paint_curves},
+                                                           {heat_map_height, paint_heat_map},
+                                                           {curves_height, paint_curves}}};
   return painters[static_cast<std::size_t>(chart.form)];
+}
+
+std::string subtitle_of(const Chart& chart) {
+  return chart.subtitle + std::string(words_of_scale(value_scale_of(chart)));
 }
 
 /// Equal panels, one for each chart.
@@ -33,7 +40,7 @@ struct Grid {
     wide = (width + gap) / static_cast<float>(columns) - gap;
     for (const Chart& chart : figure.charts) {
       head = std::max(head, canvas.paragraph_height(chart.title, Face::strong, wide) +
-                                canvas.paragraph_height(chart.subtitle, Face::small, wide) + canvas.em * 0.4F);
+                                canvas.paragraph_height(subtitle_of(chart), Face::small, wide) + canvas.em * 0.4F);
       high = std::max(high, painter_of(chart).height(chart, wide, canvas));
     }
   }
@@ -91,7 +98,7 @@ Painted paint(const Figure& figure, float width, float height, const picture::Lo
     const float left = margin + (grid.wide + grid.gap) * static_cast<float>(column);
     const float top = above + step * static_cast<float>(row);
     const float next = canvas.paragraph({left, top}, chart.title, Face::strong, look.ink, grid.wide);
-    canvas.paragraph({left, next}, chart.subtitle, Face::small, look.quiet, grid.wide);
+    canvas.paragraph({left, next}, subtitle_of(chart), Face::small, look.quiet, grid.wide);
     if (!chart.cells.empty())
       painter_of(chart).paint(chart, {left, top + grid.head, left + grid.wide, top + step - grid.gap}, canvas);
     ++canvas.chart;
@@ -103,7 +110,25 @@ std::string value_text(double value, MetricUnit unit) {
   if (value < 0) return '-' + value_text(-value, unit);
   if (unit == MetricUnit::share) return percent(value);
   if (unit == MetricUnit::duration) return value == 0 ? "0 s" : short_time(value);
-  return value >= 100 ? grouped(static_cast<std::uint64_t>(std::llround(value))) : fmt::format("{:.3g}", value);
+  return (value >= 100 ? grouped(static_cast<std::uint64_t>(std::llround(value))) : fmt::format("{:.3g}", value)) +
+         (unit == MetricUnit::rate ? "/s" : "");
+}
+
+std::string interval_text(const Interval& interval, MetricUnit unit) {
+  std::string low = value_text(interval.low, unit);
+  const std::string high = value_text(interval.high, unit);
+  const std::size_t blank = low.rfind(unit == MetricUnit::rate ? '/' : ' ');
+  if (unit != MetricUnit::number && unit != MetricUnit::ratio && blank != std::string::npos &&
+      (interval.low == 0 || high.ends_with(low.substr(blank))))
+    low.resize(blank);
+  return low + " to " + high;
+}
+
+bool has_bounds(const Chart& chart) {
+  if (chart.form != Form::curves || chart.cells.empty()) return false;
+  const ValueAxis axis(chart, 0, 1, 0);
+  return std::any_of(chart.cells.begin(), chart.cells.end(),
+                     [&axis](const Cell& cell) { return cell.estimate && !axis.can_show(cell.estimate->value); });
 }
 
 std::string slide_svg(const Figure& figure) {
@@ -120,7 +145,8 @@ std::string slide_svg(const Figure& figure) {
 std::string inline_svg(const Figure& figure, std::span<const std::string> links) {
   constexpr float width = 960;
   const picture::FontMetrics metrics(18);
-  const bool has_bars = !figure.charts.empty() && figure.charts.front().form == Form::bars;
+  const bool has_bars = !figure.charts.empty() && std::all_of(figure.charts.begin(), figure.charts.end(),
+                                                              [](const Chart& one) { return one.form == Form::bars; });
   const Painted painted = paint(figure, width, has_bars ? 0 : 440, picture::Look(picture::Theme::light), metrics);
   return annotated_svg(figure, painted, width, metrics, links);
 }

@@ -2,11 +2,13 @@
 // SVG file and an HTML page show the same picture.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "sim/report/axis_scale.hpp"
 #include "sim/report/picture/look.hpp"
 #include "sim/report/picture/sheet.hpp"
 #include "sim/report/plain_numbers.hpp"
@@ -21,6 +23,7 @@ struct Cell {
   std::size_t point = 0;     ///< the caller's number; cells with the same one show the same runs
   bool is_doubtful = false;  ///< the runs could not have failed
   std::size_t colour = 0;    ///< of its bar or curve
+  bool is_lower_bound = false;
 };
 
 struct Axis {
@@ -32,7 +35,17 @@ struct Axis {
 enum class Form : std::uint8_t {
   bars,    ///< a bar for each row; there is one column
   curves,  ///< a curve for each row
-  heat_map
+  heat_map,
+  lines  ///< as curves, but over many columns without labels, and without dots
+};
+
+using Scale = AxisScale;
+
+/// A stretch of the columns' axis, such as the time of a fault.
+struct Shade {
+  double from = 0, to = 0;
+  double strength = 1;  ///< from 0 to 1
+  std::string label{};
 };
 
 struct Chart {
@@ -40,11 +53,16 @@ struct Chart {
   std::string title{}, subtitle{};
   MetricUnit unit = MetricUnit::share;
   Axis rows{}, columns{};
-  std::vector<Cell> cells{};  ///< row by row
-  double darkest = 0;         ///< of a heat map: the value with the strongest colour
-  bool is_harm = true;        ///< more is worse
+  std::vector<Cell> cells{};                                     ///< row by row
+  double darkest = 0;                                            ///< of a heat map: the value with the strongest colour
+  bool is_harm = true;                                           ///< more is worse
+  Scale x_scale = Scale::automatic, y_scale = Scale::automatic;  ///< of the columns, and of the values
+  MetricUnit x_unit = MetricUnit::number;                        ///< of the positions of lines
+  std::vector<Shade> shades{};
+  bool has_point_per_row = form == Form::lines;  ///< and not per cell
 
-  const Cell& at(std::size_t row, std::size_t column) const { return cells[row * columns.labels.size() + column]; }
+  std::size_t column_count() const { return std::max(columns.labels.size(), columns.positions.size()); }
+  const Cell& at(std::size_t row, std::size_t column) const { return cells[row * column_count() + column]; }
 };
 
 /// Charts with a heading above them and a footnote below. Either may be empty.
@@ -73,6 +91,12 @@ Painted paint(const Figure& figure, float width, float height, const picture::Lo
 
 /// "4.2 %", "1.25 s", "310".
 std::string value_text(double value, MetricUnit unit);
+
+/// "2.1 to 7.4 %": a unit that both ends have is written once.
+std::string interval_text(const Interval& interval, MetricUnit unit);
+
+/// Whether a scale cannot show some value, so that a ring marks the end of its interval instead.
+bool has_bounds(const Chart& chart);
 
 /// On white, 1280 by 720 unless it needs more height.
 std::string slide_svg(const Figure& figure);

@@ -2,16 +2,17 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <utility>
 
 #include "sim/report/chart/canvas.hpp"
-#include "sim/report/chart_scale.hpp"
+#include "sim/report/chart/scales.hpp"
 
 namespace lockstep::chart {
 namespace {
 
 /// One point stands for the whole row: the parameter does not apply.
 bool is_level(const Chart& chart, std::size_t row) {
-  return chart.columns.labels.size() > 1 && chart.at(row, 0).point == chart.at(row, 1).point;
+  return !chart.has_point_per_row && chart.column_count() > 1 && chart.at(row, 0).point == chart.at(row, 1).point;
 }
 
 /// Where each row's name begins, from the legend's corner; none if there is one row without a name.
@@ -49,42 +50,51 @@ void paint_dot(Point at, std::size_t row, float radius, Colour colour, picture::
   }
 }
 
-/// Logarithmic if that spreads the values more evenly.
-std::vector<float> column_places(const std::vector<double>& values, float left, float right) {
-  const auto places_on = [&](bool is_logarithmic) {
-    const ChartScale scale(values.front(), values.back(), left, right, is_logarithmic);
-    std::vector<float> places(values.size());
-    std::transform(values.begin(), values.end(), places.begin(),
-                   [&scale](double value) { return static_cast<float>(scale(value)); });
-    return places;
-  };
-  const bool is_geometric = values.size() > 2 && values.front() > 0 && values.back() >= 16 * values.front() &&
-                            values[(values.size() - 1) / 2] < values.back() / 3.5;
-  return places_on(is_geometric);
+/// Lines have an axis of round values. Curves have one of their columns.
+void paint_column_axis(const Chart& chart, const ChartScale& scale, const Area& area, const Canvas& canvas) {
+  Axis axis = chart.columns;
+  axis.title += words_of_scale(column_scale_of(chart));
+  if (chart.form == Form::lines) {
+    axis.positions = scale.ticks();
+    for (const double tick : axis.positions) axis.labels.push_back(value_text(tick, chart.x_unit));
+  }
+  std::vector<float> xs;
+  for (const double position : axis.positions) {
+    xs.push_back(static_cast<float>(scale(position)));
+    canvas.out.sheet.line({xs.back(), area.top}, {xs.back(), area.top + canvas.em / 4}, canvas.look.faint);
+  }
+  canvas.column_axis(axis, xs, area);
 }
 
-/// Logarithmic if the values span two decades and none is zero.
-ChartScale value_scale(const Chart& chart, float bottom, float top) {
-  const Interval range = range_of(chart);
-  double least = range.high;
-  for (const Cell& cell : chart.cells)
-    if (cell.estimate) least = std::min(least, cell.estimate->value);
-  const double high = chart.unit == MetricUnit::share ? std::min(1.0, range.high * 1.05) : range.high * 1.05;
-  if (least > 0 && high / least >= 100) return {std::pow(10.0, std::floor(std::log10(least))), high, bottom, top, true};
-  return {range.low, high, bottom, top, false};
+/// The labels take the first of two lines that is free.
+void paint_shades(const Chart& chart, const ChartScale& scale, const Area& plot, const Canvas& canvas) {
+  std::vector<Shade> shades = chart.shades;
+  std::stable_sort(shades.begin(), shades.end(), [](const Shade& a, const Shade& b) { return a.from < b.from; });
+  std::array<float, 2> free_from = {plot.left - canvas.em, plot.left - canvas.em};
+  for (const Shade& shade : shades) {
+    const auto left = static_cast<float>(scale(shade.from)), right = static_cast<float>(scale(shade.to));
+    canvas.out.sheet.fill({left, plot.top, right, plot.bottom}, canvas.look.ink.faded(0.11 * shade.strength));
+    const float wide = std::min(canvas.metrics.width(Face::small, shade.label), plot.width() * 0.6F);
+    const float from = std::min(left, plot.right - wide);
+    const std::size_t line = from >= free_from[0] ? 0 : 1;
+    if (shade.label.empty() || from < free_from[line]) continue;
+    free_from[line] = from + wide + canvas.em / 2;
+    canvas.label({from, plot.top - canvas.em * (0.6F + static_cast<float>(line) * 0.9F)}, shade.label, Anchor::left,
+                 Face::small, canvas.look.quiet, wide);
+  }
 }
 
-void paint_curve(const Chart& chart, std::size_t row, const std::vector<float>& xs, float shift,
-                 const ChartScale& scale, const Canvas& canvas) {
+float shades_height(const Chart& chart, float em) { return chart.shades.empty() ? 0 : 1.6F * em; }
+
+void paint_curve(const Chart& chart, std::size_t row, const std::vector<float>& xs, float shift, const ValueAxis& scale,
+                 const Canvas& canvas) {
   picture::Sheet& sheet = canvas.out.sheet;
   const float em = canvas.em;
   const Colour colour = canvas.series(chart.at(row, 0).colour);
-  const auto at = [&](std::size_t column, double value) {
-    return Point{xs[column] + shift, static_cast<float>(scale(value))};
-  };
+  const auto at = [&](std::size_t column, double value) { return Point{xs[column] + shift, scale(value)}; };
   for (std::size_t i = 1; i < xs.size(); ++i) {
     const std::optional<Estimate>&from = chart.at(row, i - 1).estimate, &to = chart.at(row, i).estimate;
-    if (!from || !to) continue;
+    if (!from || !to || !scale.can_show(from->value) || !scale.can_show(to->value)) continue;
     sheet.polygon(std::array{at(i - 1, from->interval.high), at(i, to->interval.high), at(i, to->interval.low),
                              at(i - 1, from->interval.low)},
                   colour.faded(0.14));
@@ -93,24 +103,35 @@ void paint_curve(const Chart& chart, std::size_t row, const std::vector<float>& 
     else
       sheet.line(at(i - 1, from->value), at(i, to->value), colour, em / 8);
   }
+  bool has_mark = false;
   for (std::size_t i = 0; i < xs.size(); ++i) {
     const Cell& cell = chart.at(row, i);
     if (!cell.estimate) continue;
-    const Point dot = at(i, cell.estimate->value);
-    if (cell.is_doubtful) {
+    const bool is_bound = !scale.can_show(cell.estimate->value);
+    const Point dot = at(i, is_bound ? scale.bound_of(*cell.estimate) : cell.estimate->value);
+    const bool is_marked = !chart.has_point_per_row || !std::exchange(has_mark, true);
+    if (chart.form == Form::lines) {
+      // A value without neighbours has no line.
+      if (!is_bound && (i == 0 || !chart.at(row, i - 1).estimate) &&
+          (i + 1 == xs.size() || !chart.at(row, i + 1).estimate))
+        sheet.disc(dot, em / 8, colour);
+    } else if (cell.is_doubtful || is_bound) {
       sheet.disc(dot, em / 4, canvas.look.ground);
       sheet.ring(dot, em / 4, colour, em / 12);
     } else if (!is_level(chart, row)) {
       paint_dot(dot, row, em / 4.5F, colour, sheet);
     }
-    canvas.mark(Area{dot.x, dot.y, dot.x, dot.y}.grown(em / 2), cell);
+    if (cell.is_lower_bound && chart.form == Form::curves)
+      canvas.label({dot.x - em / 3, dot.y - em / 2}, "\u2265", Anchor::right, Face::small, colour);
+    if (is_marked) canvas.mark(Area{dot.x, dot.y, dot.x, dot.y}.grown(em / 2), cell);
   }
 }
 
 }  // namespace
 
 float curves_height(const Chart& chart, float width, const Canvas& canvas) {
-  return legend_height(legend_places(chart, width, canvas), canvas.em) + (7 + column_axis_ems) * canvas.em;
+  return legend_height(legend_places(chart, width, canvas), canvas.em) + shades_height(chart, canvas.em) +
+         (7 + column_axis_ems) * canvas.em;
 }
 
 void paint_curves(const Chart& chart, const Area& area, const Canvas& canvas) {
@@ -132,7 +153,8 @@ void paint_curves(const Chart& chart, const Area& area, const Canvas& canvas) {
   }
 
   const float bottom = area.bottom - column_axis_ems * em;
-  const ChartScale scale = value_scale(chart, bottom, area.top + legend_height(legend, em) + em * 0.6F);
+  const float top = area.top + legend_height(legend, em) + shades_height(chart, em) + em * 0.6F;
+  const ValueAxis scale(chart, bottom, top, 0.05);
   const std::vector<double> ticks = scale.ticks();
   std::vector<std::string> texts(ticks.size());
   std::transform(ticks.begin(), ticks.end(), texts.begin(),
@@ -140,19 +162,28 @@ void paint_curves(const Chart& chart, const Area& area, const Canvas& canvas) {
   const float left = area.left + canvas.widest(texts, Face::small) + em * 0.4F;
   float free_below = area.bottom;
   for (std::size_t i = 0; i < ticks.size(); ++i) {
-    const auto y = static_cast<float>(scale(ticks[i]));
+    const float y = scale(ticks[i]);
     if (y > free_below) continue;
     free_below = y - em;
     sheet.line({left, y}, {area.right, y}, ticks[i] == 0 ? look.faint : look.hairline);
     canvas.label({left - em * 0.4F, y}, texts[i], Anchor::right, Face::small, look.quiet);
   }
-  const std::vector<float> xs = column_places(chart.columns.positions, left + em * 1.2F, area.right - em * 1.2F);
-  for (const float x : xs) sheet.line({x, bottom}, {x, bottom + em / 4}, look.faint);
-  canvas.column_axis(chart.columns, xs, {left, bottom, area.right, area.bottom});
+  const std::vector<double>& positions = chart.columns.positions;
+  const bool is_log = column_scale_of(chart) == Scale::log, is_lines = chart.form == Form::lines;
+  const double margin = is_lines && !is_log && positions.size() > 1 ? (positions[1] - positions[0]) / 2 : 0;
+  const float inset = is_lines ? 0 : em * 1.2F;
+  const ChartScale across(is_lines && !is_log ? 0 : positions.front(), positions.back() + margin, left + inset,
+                          area.right - inset, is_log);
+  std::vector<float> xs(positions.size());
+  std::transform(positions.begin(), positions.end(), xs.begin(),
+                 [&across](double one) { return static_cast<float>(across(one)); });
+  paint_shades(chart, across, {left, top, area.right, bottom}, canvas);
+  paint_column_axis(chart, across, {left, bottom, area.right, area.bottom}, canvas);
 
   // Side by side, so that a curve does not hide one with the same values.
   const auto rows = static_cast<float>(chart.rows.labels.size());
-  const float apart = std::min({em * 0.3F, em * 1.6F / rows, area.width() / static_cast<float>(xs.size()) / rows / 3});
+  const float apart =
+      is_lines ? 0 : std::min({em * 0.3F, em * 1.6F / rows, area.width() / static_cast<float>(xs.size()) / rows / 3});
   for (std::size_t row = 0; row < chart.rows.labels.size(); ++row)
     paint_curve(chart, row, xs, apart * (static_cast<float>(row) - (rows - 1) / 2), scale, canvas);
 }

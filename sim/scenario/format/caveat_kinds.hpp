@@ -28,7 +28,11 @@ enum class CaveatKind : std::uint8_t {
   untested_fault,
   unused_part,
   outage,
-  ignored_expectation
+  ignored_expectation,
+  overloaded,
+  client_limit,
+  workload_ended,
+  partly_checked
 };
 
 struct CaveatWord {
@@ -40,7 +44,7 @@ struct CaveatWord {
 inline constexpr std::string_view check_subject = "CHECK";
 
 /// By CaveatKind.
-inline constexpr std::array<CaveatWord, 20> caveat_words = {{
+inline constexpr std::array<CaveatWord, 24> caveat_words = {{
     {"not_exercised", check_subject, "the run could not have violated a check of `never`"},
     {"inconclusive", check_subject, "a `probability` held, but its runs could not have violated the check"},
     {"unfired_fault", "FAULT", "a fault never fired"},
@@ -68,6 +72,11 @@ inline constexpr std::array<CaveatWord, 20> caveat_words = {{
      "the run ends with a stuck lock or a holder that is long overdue, or too soon to tell whether the lock is stuck"},
     {"ignored_expectation", check_subject,
      "an experiment's runs violate a `never` that stands outside of `experiment`"},
+    {"overloaded", "", "clients arrive faster than they are served, so the queue grows to the end of the run"},
+    {"client_limit", "", "arrivals were queued, because all `max_clients` clients were busy"},
+    {"workload_ended", "",
+     "the clients were done long before the end, and `throughput` is asked for; or an experiment's arrivals ran out"},
+    {"partly_checked", "", "the run has so many arrivals that only its beginning is traced and checked"},
 }};
 
 inline std::string_view name_of(CaveatKind kind) { return caveat_words.at(static_cast<std::size_t>(kind)).name; }

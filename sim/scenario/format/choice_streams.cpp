@@ -13,7 +13,7 @@ namespace lockstep {
 namespace {
 
 /// A fault with a rate has streams for each of its processes.
-bool draws_per_process(const FaultSpec& fault) { return fault.rate && !fault.processes.empty(); }
+bool draws_per_process(const FaultSpec& fault) { return fault.has_rate_per_process(); }
 
 /// `stream` comes without "fault/".
 bool is_stream_of(std::string_view stream, const FaultSpec& fault) {

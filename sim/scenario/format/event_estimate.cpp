@@ -4,6 +4,8 @@
 #include <limits>
 
 #include "algorithms/registry.hpp"
+#include "sim/scenario/format/step_search.hpp"
+#include "sim/scenario/format/workload.hpp"
 #include "sim/services/list/services.hpp"
 
 namespace lockstep {
@@ -116,7 +118,7 @@ Pace pace_of(const Scenario& scenario, const LockOptions& lock, double round_tri
   pace.acquire_events = 4 * (asks_all_nodes(lock) ? static_cast<double>(scenario.nodes.size()) : 1.0);
   pace.retries = lock.retry_count < 0 ? infinity
                                       : static_cast<double>(lock.retry_count) *
-                                            (pace.round_trip + ns(lock.retry_delay.expected()));
+                                            (pace.round_trip + ns(lock.settled_retry_delay().expected()));
   return pace;
 }
 
@@ -128,7 +130,7 @@ double events_of(const ClientSpec& client, const Scenario& scenario, double roun
   const Cost cost = cost_of(client.does, pace);
   double total = cost.events;
   if (cost.acquires && lock.retry_count != 0) {
-    double attempts = rounds(left, pace.round_trip + ns(lock.retry_delay.expected()));
+    double attempts = rounds(left, pace.round_trip + ns(lock.settled_retry_delay().expected()));
     if (lock.retry_count > 0) attempts = std::min(attempts, cost.events * static_cast<double>(lock.retry_count));
     total += attempts * pace.acquire_events * (asks_all_nodes(lock) ? 2 : 1);
   }
@@ -136,17 +138,28 @@ double events_of(const ClientSpec& client, const Scenario& scenario, double roun
   return total;
 }
 
-double events_of_clients(const Scenario& scenario, double round_trip) {
+double events_of_arrivals(const ArrivalsSpec& arrivals, const Scenario& scenario, double round_trip, double duration) {
+  const ClientSpec& client = scenario.clients[arrivals.first];
+  const LockOptions& lock = scenario.algorithm_of(client);
+  const double between = ns(arrivals.between.expected()), count = static_cast<double>(arrivals.count);
+  const double beginning = std::min(arrivals.is_endless ? infinity : count, rounds(duration, between));
+  const Cost each = cost_of(client.does, pace_of(scenario, lock, round_trip, duration));
+  // Those that begin do so in the middle of that time, on average. While the lock keeps up, each soon stops retrying.
+  double left = duration - beginning * between / 2;
+  if (!is_endless(client.does) && (each.time < between || draws_locks(scenario)))
+    left = std::min(left, 10 * each.time + ns(lock.settled_retry_delay().expected()));
+  const double if_all_retry = beginning * events_of(client, scenario, round_trip, left);
+  if (!arrivals.is_endless) return if_all_retry;
+  return std::min(if_all_retry, beginning * each.events + count * events_of(client, scenario, round_trip, duration));
+}
+
+double events_of_clients(const Scenario& scenario, double round_trip, double duration) {
   const std::vector<ClientSpec>& clients = scenario.clients;
-  const double duration = ns(scenario.duration);
   double total = 0, of_previous = 0;
   auto arrivals = scenario.arrivals.begin();
   for (std::size_t i = 0; i < clients.size(); ++i) {
     if (arrivals != scenario.arrivals.end() && arrivals->first == i) {
-      // They begin one after the other, as many as do before the end: on average in the middle of that time.
-      const double between = ns(arrivals->between.expected());
-      const double beginning = std::min(static_cast<double>(arrivals->count), rounds(duration, between));
-      total += beginning * events_of(clients[i], scenario, round_trip, duration - beginning * between / 2);
+      total += events_of_arrivals(*arrivals, scenario, round_trip, duration);
       i += arrivals->count - 1;
       ++arrivals;
       continue;
@@ -168,18 +181,20 @@ double events_of_jobs(const JobsSpec& jobs, const LockOptions& lock, const Pace&
   if (jobs.polls) each += rounds(takes, ns(*jobs.polls)) * pace.acquire_events;
   if (lock.extension) each += rounds(takes, ns(lock.extension->every)) * pace.acquire_events;
   if (jobs.if_refused == JobRefused::wait)
-    each += rounds(takes, pace.round_trip + ns(lock.retry_delay.expected())) * pace.acquire_events;
+    each += rounds(takes, pace.round_trip + ns(lock.settled_retry_delay().expected())) * pace.acquire_events;
   if (jobs.every) each *= std::max(3.0, static_cast<double>(jobs.workers));
   return each * rounds(pace.duration, ns(jobs.interval()));
 }
 
 }  // namespace
 
-double estimate_events(const Scenario& scenario) {
+double estimate_events(const Scenario& scenario) { return estimate_events(scenario, scenario.duration); }
+
+double estimate_events(const Scenario& scenario, Duration length) {
   const LockOptions& lock = scenario.algorithm;
   const double round_trip = 2 * shortest_delay(scenario) + shortest_service(scenario);
-  const double duration = ns(scenario.duration);
-  double total = events_of_clients(scenario, round_trip);
+  const double duration = ns(length);
+  double total = events_of_clients(scenario, round_trip, duration);
   if (scenario.jobs) total += events_of_jobs(*scenario.jobs, lock, pace_of(scenario, lock, round_trip, duration));
   const LockService& service = service_of(scenario);
   if (service.events_per_second != nullptr) total += service.events_per_second(scenario) * duration / 1e9;
@@ -187,7 +202,8 @@ double estimate_events(const Scenario& scenario) {
     if (const OwnFault* own = own_fault(fault.kind); own != nullptr && own->events_per_second != nullptr)
       total += static_cast<double>(fault.processes.size()) * own->events_per_second(fault.own) * duration / 1e9;
     double size = 2 * static_cast<double>(std::max<std::size_t>(fault.processes.size(), 1));
-    if (fault.groups.size() == 2)
+    if (fault.aim != FaultAim::none) size = fault.groups.empty() ? 2 : 4 * static_cast<double>(fault.groups[1].size());
+    if (fault.groups.size() == 2 && fault.aim == FaultAim::none)
       size = 4 * static_cast<double>(fault.groups[0].size()) * static_cast<double>(fault.groups[1].size());
     double times = 1;
     if (fault.rate) times = rounds(duration, ns(*fault.rate));

@@ -11,5 +11,7 @@ namespace lockstep {
 
 /// Expected events of a run. Infinite when something goes round without time passing.
 double estimate_events(const Scenario& scenario);
+/// Of a run of another length.
+double estimate_events(const Scenario& scenario, Duration length);
 
 }  // namespace lockstep

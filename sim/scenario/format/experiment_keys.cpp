@@ -15,7 +15,19 @@ constexpr Setting experiment_rows[] = {
     {"runs", Shape::natural, "1000", "the number of runs at each point; all points use the same seeds"},
     {"checks", Shape::names, "those that are violated", R"(the checks to show; "data" and "any" stand for several)"},
     {"metrics", Shape::names, "[]", R"(the metrics to show, or bounds on them such as "acquire_latency.max > 5s")"},
+    {"baseline", Shape::text, "the first variant", "the variant from which the others' paired differences are taken"},
+    documented_object(
+        "figures", experiment_figure_settings,
+        "the charts to draw, instead of one for each check and metric: an array of these, or of their \"show\""),
     documented_object("expect", experiment_expect_settings, "assertions about every variant, or an array of them"),
+};
+
+constexpr Setting experiment_figure_rows[] = {
+    {"show", Shape::text, "", R"(a metric, a check, "wait_distribution" or "grants_per_client"; required)"},
+    {"over", Shape::text, "the variants and parameters",
+     R"("time": through the run, with the faults shaded; for throughput, served and acquire_latency)"},
+    {"x_scale", Shape::text, "by the values", R"("linear" or "log")"},
+    {"y_scale", Shape::text, "by the values", R"("linear", "log", or for a share "nines": 90 %, 99 %, 99.9 %)"},
 };
 
 constexpr Setting experiment_expect_rows[] = {
@@ -34,6 +46,9 @@ constexpr Setting experiment_expect_rows[] = {
 constexpr ObjectSettings experiment_expect_settings =
     ObjectSettings{"experiment_expect", "Assertions about the runs of an experiment", experiment_expect_rows}.expecting(
         R"(an object such as {"never": ["stale_write"]})");
+constexpr ObjectSettings experiment_figure_settings =
+    ObjectSettings{"experiment_figure", "A chart of an experiment", experiment_figure_rows}.expecting(
+        R"(a name, or an object such as {"show": "throughput", "over": "time"})");
 constexpr ObjectSettings experiment_settings =
     ObjectSettings{"experiment", "Variants and parameters that lockstep sweep compares", experiment_rows}.expecting(
         R"(an object with "variants" or "parameters")");
@@ -52,6 +67,9 @@ void complete_experiment_schema(Json& definitions) {
   keys["variants"].update({{"type", "object"}, {"additionalProperties", variant}});
   keys["parameters"].update(by_pointer({{"anyOf", {{{"type", "array"}}, {{"type", "string"}}}}}));
   keys["labels"].update(by_pointer({{"type", "string"}}));
+  const Json figure = {{"anyOf", {{{"type", "string"}}, {{"$ref", "#/$defs/experiment_figure"}}}}};
+  keys["figures"].erase("$ref");
+  keys["figures"].update({{"anyOf", {figure, {{"type", "array"}, {"items", figure}}}}});
   keys["expect"].erase("$ref");
   keys["expect"].update(expect);
 

@@ -7,6 +7,7 @@
 namespace lockstep {
 
 extern const ObjectSettings experiment_settings;
+extern const ObjectSettings experiment_figure_settings;
 extern const ObjectSettings experiment_expect_settings;
 
 /// Among Scenario::notes if the file has an experiment.

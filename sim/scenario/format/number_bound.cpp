@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/cost_metrics.hpp"
 
 namespace lockstep {
 namespace {
@@ -55,10 +56,12 @@ ParsedBound parse_bound(const std::string& metric, MetricUnit unit, std::string 
     bound.value = static_cast<double>(parsed.value->count());
   } else {
     const bool is_percent = unit == MetricUnit::share && !text.empty() && text.back() == '%';
-    const std::optional<double> value =
-        parse_number(is_percent ? text.substr(0, text.find_last_not_of(" %") + 1) : text);
+    const bool is_per_second = unit == MetricUnit::rate && text.ends_with("/s");
+    const std::optional<double> value = parse_number(is_percent      ? text.substr(0, text.find_last_not_of(" %") + 1)
+                                                     : is_per_second ? text.substr(0, text.size() - 2)
+                                                                     : text);
     if (!value) return {};
-    const double one = unit == MetricUnit::share ? 1e9 : 1;  // shares are counted in billionths
+    const double one = units_per_one(unit);
     bound.value = *value * (is_percent ? one / 100 : one);
   }
   bound.text = metric + ' ' + std::string(comparison->text) + ' ' + text;
@@ -67,6 +70,7 @@ ParsedBound parse_bound(const std::string& metric, MetricUnit unit, std::string 
 
 std::string a_bound(MetricUnit unit) {
   return unit == MetricUnit::duration ? "a comparison with a duration, such as \"> 10s\""
+         : unit == MetricUnit::rate   ? "a comparison with a number per second, such as \">= 50/s\""
          : unit == MetricUnit::share  ? "a comparison with a percentage, such as \"< 5%\""
                                       : "a comparison with a number, such as \">= 2\"";
 }

@@ -57,6 +57,11 @@ void read_head(ObjectCursor& root, Scenario& scenario) {
       }
     }
   }
+  if (const auto at = root.take("warm_up")) {
+    scenario.warm_up = at->duration().value_or(0s);
+    if (scenario.warm_up >= scenario.duration)
+      at->expected("a time before the end of the run (" + format_duration(scenario.duration) + ")");
+  }
   if (const auto at = root.take("ties")) scenario.shuffle_ties = at->word(names_of(tie_words())) == std::size_t{1};
 }
 

@@ -3,6 +3,7 @@
 
 #include "sim/input/limits.hpp"
 #include "sim/scenario/format/reader_parts.hpp"
+#include "sim/scenario/format/step_search.hpp"
 #include "sim/input/suggestion.hpp"
 #include "sim/input/units.hpp"
 
@@ -80,11 +81,8 @@ std::optional<Step> read_step(const JsonCursor& at, Reading& reading, Script& sc
   step.kind = word->kind;
   switch (word->kind) {
     case StepKind::acquire:
-      step.name = value.new_name().value_or("");
-      if (!step.name.empty()) {
-        script.acquired.insert(step.name);
-        reading.locks.insert(step.name);
-      }
+      read_acquired_lock(value, step, reading);
+      if (!step.name.empty()) script.acquired.insert(step.name);
       if (const auto refused = object.take("if_refused")) {
         step.if_refused = static_cast<IfRefused>(refused->word(names_of(if_refused_words())).value_or(0));
       }
@@ -192,15 +190,12 @@ void read_common(ObjectCursor& object, Reading& reading, ClientSpec& client) {
   check_times(object, client, reading);
 }
 
-std::vector<Step> short_form(ObjectCursor& object, Reading& reading, Script& script) {
+std::vector<Step> short_form(ObjectCursor& object, Reading& reading, Script& script, bool is_once) {
   Step loop;
   loop.kind = StepKind::loop;
-  const auto lock_at = object.take("lock");
-  const auto lock = lock_at->new_name();
-  if (lock) {
-    script.acquired.insert(*lock);
-    reading.locks.insert(*lock);
-  }
+  Step acquire{.kind = StepKind::acquire, .if_refused = is_once ? IfRefused::stop : IfRefused::next_round};
+  read_acquired_lock(*object.take("lock"), acquire, reading);
+  if (!acquire.name.empty()) script.acquired.insert(acquire.name);
   const auto add = [&loop](StepKind kind, const std::string& name, const Distribution& duration) {
     Step step;
     step.kind = kind;
@@ -211,8 +206,7 @@ std::vector<Step> short_form(ObjectCursor& object, Reading& reading, Script& scr
   if (const auto think = object.take("think")) {
     if (const auto duration = read_distribution(*think, reading)) add(StepKind::sleep, "", *duration);
   }
-  add(StepKind::acquire, lock.value_or(""), {});
-  loop.body.back().if_refused = IfRefused::next_round;
+  loop.body.push_back(acquire);
   std::optional<std::string> register_used;
   if (const auto at = object.take("read_modify_write")) {
     register_used = resolve_register(*at, reading);
@@ -226,9 +220,9 @@ std::vector<Step> short_form(ObjectCursor& object, Reading& reading, Script& scr
     if (const auto duration = read_distribution(*hold, reading)) add(StepKind::work, "", *duration);
   }
   if (register_used) add(StepKind::write, *register_used, {});
-  add(StepKind::release, lock.value_or(""), {});
+  add(StepKind::release, acquire.name, {});
   script.steps = loop.body.size() + 1;
-  return {loop};
+  return is_once ? loop.body : std::vector{loop};
 }
 
 void note_own_algorithm(const std::optional<JsonCursor>& at, std::size_t first, Reading& reading) {
@@ -266,21 +260,11 @@ void read_population(const JsonCursor& at, const std::optional<std::string>& key
   } else {
     object.missing("name", "the prefix of the clients' names, such as \"buyer\"");
   }
-  std::optional<std::uint64_t> count;
-  if (const auto count_at = object.take("count")) {
-    count = count_at->natural(1, limits::clients);
-  } else {
-    object.missing("count", "the number of clients");
-  }
+  const PopulationSize size = read_population_size(object, reading);
+  const std::optional<std::uint64_t>& count = size.count;
   ClientSpec client;
   read_common(object, reading, client);
   const auto own_algorithm = object.take("algorithm");
-  std::optional<Distribution> interarrival;
-  if (const auto between = object.take("interarrival")) {
-    interarrival = read_distribution(*between, reading);
-    for (const char* other : {"starts", "starts_by"})
-      if (object.has(other)) between->complain("contradicts " + quote(other) + ": use only one of them");
-  }
   Script script;
   const auto does = object.take("does");
   const std::vector<std::string> short_keys = {"lock", "think", "hold", "read_modify_write", "raise_fence"};
@@ -291,8 +275,11 @@ void read_population(const JsonCursor& at, const std::optional<std::string>& key
   }
   if (does) {
     client.does = read_steps(*does, reading, script);
+    check_drawn_locks(*does, client.does);
+    if (size.is_endless && is_endless(client.does))
+      does->expected("steps that end, since each arrival runs them", "a loop without \"times\"");
   } else if (object.has("lock")) {
-    client.does = short_form(object, reading, script);
+    client.does = short_form(object, reading, script, size.is_endless || object.has("rate"));
   } else {
     for (const std::string& short_key : present) object.take(short_key);
     object.missing(present.empty() ? "does" : "lock",
@@ -309,11 +296,12 @@ void read_population(const JsonCursor& at, const std::optional<std::string>& key
   }
   std::vector<std::string>& members = reading.populations[*name];
   if (!count || !count_clients(*count, script.steps, at, reading)) return;
-  if (interarrival) {
+  if (size.interarrival) {
     reading.scenario.arrivals.push_back({.population = *name,
                                          .first = reading.scenario.clients.size(),
                                          .count = static_cast<std::size_t>(*count),
-                                         .between = *interarrival});
+                                         .between = *size.interarrival,
+                                         .is_endless = size.is_endless});
   }
   const std::size_t first = reading.scenario.clients.size();
   for (std::uint64_t i = 1; i <= *count; ++i) {
@@ -352,6 +340,7 @@ void read_clients(ObjectCursor& root, Reading& reading) {
       read_common(object, reading, client);
       if (const auto does = object.take("does")) {
         client.does = read_steps(*does, reading, script);
+        check_drawn_locks(*does, client.does);
       } else {
         object.missing("does", "the steps of the client");
       }

@@ -220,6 +220,55 @@ std::vector<std::vector<std::string>> read_groups(const JsonCursor& at, const Re
   return groups;
 }
 
+/// "leader", "follower" or "holder", unless the scenario has something of that name. Gives those who may have the role.
+std::optional<std::vector<std::string>> read_aim(const JsonCursor& at, Roles roles, FaultSpec& fault, const Reading& reading) {
+  const std::string name = at.is_text() ? at.value().get<std::string>() : "";
+  const auto aim = std::find(fault_aim_names.begin() + 1, fault_aim_names.end(), name) - fault_aim_names.begin();
+  if (aim == std::ssize(fault_aim_names) || reading.processes.contains(name) || reading.populations.contains(name) ||
+      reading.sites.contains(name))
+    return std::nullopt;
+  fault.aim = static_cast<FaultAim>(aim);
+  const Scenario& scenario = reading.scenario;
+  std::vector<std::string> names;
+  if (fault.aim == FaultAim::holder) {
+    if (roles != Roles::any) at.expected("a server", "\"holder\", which is a client");
+    for (const ClientSpec& client : scenario.clients) names.push_back(client.name);
+    return names;
+  }
+  bool has_replica = service_of(scenario).original == nullptr;
+  for (const NodeSpec& node : scenario.nodes) {
+    names.push_back(node.name);
+    has_replica |= !original_of(scenario, node).empty();
+  }
+  if (names.size() > 1 && !has_replica)
+    at.expected("the name of a node", quote(name) + ", but these nodes are independent of each other");
+  else if (names.size() == 1 && fault.aim == FaultAim::follower)
+    at.expected("the name of a process", "\"follower\", but there is only one node");
+  return names;
+}
+
+std::vector<std::string> read_targets(const JsonCursor& at, Roles roles, FaultSpec& fault, const Reading& reading) {
+  const auto aimed = read_aim(at, roles, fault, reading);
+  return aimed ? *aimed : read_processes(at, roles, reading);
+}
+
+/// As read_groups(), but the first group may be a role alone.
+std::vector<std::vector<std::string>> read_ends(const JsonCursor& at, FaultSpec& fault, const Reading& reading) {
+  const Json& groups = at.value();
+  if (!groups.is_array() || groups.empty() || groups.size() > 2 || !groups[0].is_array() || groups[0].size() != 1)
+    return read_groups(at, reading);
+  const auto aimed = read_aim(JsonCursor(groups[0][0], at.pointer() + "/0/0", at.problems()), Roles::any, fault, reading);
+  if (!aimed) return read_groups(at, reading);
+  if (groups.size() == 1) return {*aimed, reading.process_names};
+  std::vector<std::string> peers;
+  const JsonCursor second(groups[1], at.pointer() + "/1", at.problems());
+  for (const JsonCursor& name : second.elements("a group of names").value_or(std::vector<JsonCursor>()))
+    for (const std::string& peer : resolve(name, Roles::any, true, reading).value_or(std::vector<std::string>()))
+      if (std::find(peers.begin(), peers.end(), peer) == peers.end()) peers.push_back(peer);
+  if (groups[1].is_array() && groups[1].empty()) second.expected("at least one name in a group");
+  return {*aimed, peers};
+}
+
 /// A lock, and the node that the fault befalls.
 void read_lock_and_node(ObjectCursor& object, const OwnFault& own, FaultSpec& fault, const JsonCursor& lock,
                         const Reading& reading) {
@@ -251,21 +300,21 @@ void read_what(ObjectCursor& object, const FaultWord& word, FaultSpec& fault, Re
   fault.kind = word.kind;
   switch (word.target) {
     case FaultTarget::process:
-      fault.processes = read_processes(value, Roles::any, reading);
+      fault.processes = read_targets(value, Roles::any, fault, reading);
       break;
     case FaultTarget::server:
-      fault.processes = read_processes(value, Roles::servers, reading);
+      fault.processes = read_targets(value, Roles::servers, fault, reading);
       break;
     case FaultTarget::link:
       if (word.kind == FaultKind::loss) {
         fault.loss = value.probability().value_or(0);
         if (const auto between = object.take("between")) {
-          fault.groups = read_groups(*between, reading);
+          fault.groups = read_ends(*between, fault, reading);
         } else {
           object.missing("between", "one or two groups of names, between which messages are lost");
         }
       } else {
-        fault.groups = read_groups(value, reading);
+        fault.groups = read_ends(value, fault, reading);
       }
       if (const auto one_way = object.take("one_way")) fault.one_way = one_way->boolean().value_or(false);
       break;

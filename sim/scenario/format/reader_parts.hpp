@@ -29,6 +29,7 @@ struct Reading {
   std::map<std::string, std::string, std::less<>> site_of;             ///< and the other way round
   std::set<std::string, std::less<>> switches;
   std::set<std::string, std::less<>> locks;      ///< that somebody acquires
+  std::set<std::string, std::less<>> lock_sets;  ///< of which somebody acquires one
   std::set<std::string, std::less<>> registers;  ///< "disk", "shop/stock"
   std::size_t steps = 0;                         ///< of all clients
   std::vector<std::string> node_names;           ///< before the nodes are declared too
@@ -73,6 +74,18 @@ void read_clients(ObjectCursor& root, Reading& reading);
 void read_populations(ObjectCursor& root, Reading& reading);
 /// A client begins before the run ends.
 void check_times(ObjectCursor& object, const ClientSpec& client, const Reading& reading);
+
+// reader_workload.cpp
+struct PopulationSize {
+  std::optional<std::uint64_t> count;  ///< of its clients
+  std::optional<Distribution> interarrival;
+  bool is_endless = false;
+};
+PopulationSize read_population_size(ObjectCursor& object, const Reading& reading);
+/// A name, or a set of locks.
+void read_acquired_lock(const JsonCursor& at, Step& step, Reading& reading);
+/// A release must tell which lock of a set it means.
+void check_drawn_locks(const JsonCursor& at, const std::vector<Step>& steps);
 
 // reader_jobs.cpp
 /// After all other clients.

@@ -7,6 +7,7 @@
 #include "sim/scenario/format/event_estimate.hpp"
 #include "sim/input/limits.hpp"
 #include "sim/scenario/format/reader_parts.hpp"
+#include "sim/scenario/format/workload.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/input/units.hpp"
 
@@ -151,11 +152,15 @@ void check_jobs(const JsonCursor& root, const Scenario& scenario) {
 }
 
 void check_size(const JsonCursor& root, const Scenario& scenario) {
-  const double events = estimate_events(scenario);
-  if (events <= limits::events) return;
+  double events = estimate_events(scenario, traced_length(scenario)), most = limits::events;
+  if (events <= most && traced_length(scenario) < scenario.duration) {
+    events = estimate_events(scenario);
+    most = limits::untraced_events;
+  }
+  if (events <= most) return;
   const auto at = find(root, "/duration");
   const std::string limit =
-      "work of at most " + std::to_string(static_cast<std::uint64_t>(limits::events / 1e6)) + " million events";
+      "work of at most " + std::to_string(static_cast<std::uint64_t>(most / 1e6)) + " million events";
   const std::string found = std::isinf(events) || events > 1e18
                                 ? "a retry, loop or fault that repeats without time passing"
                                 : "about " + std::to_string(static_cast<std::uint64_t>(events / 1e6)) + " million in " +

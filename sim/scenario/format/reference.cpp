@@ -75,7 +75,7 @@ std::string list_of_caveats() {
 }
 
 std::string table_of_metrics() {
-  constexpr std::string_view units[] = {"number", "duration", "share"};
+  constexpr std::string_view units[] = {"number", "duration", "share", "number", "per second"};
   std::string table = "| metric | type | description |\n| --- | --- | --- |\n";
   for (const MetricWord& metric : metric_words())
     table.append("| `").append(metric.pattern).append("` | ").append(units[static_cast<std::size_t>(metric.unit)]) +=

@@ -81,6 +81,14 @@ enum class StepKind : std::uint8_t {
 /// What a client does when its lock is refused.
 enum class IfRefused : std::uint8_t { stop, go_on, next_round };
 
+/// {"name": "row", "count": 1000, "zipf": 0.99}: each acquire draws one of row-1 to row-1000.
+struct LockChoice {
+  std::uint32_t count = 0;  ///< 0: the name is that of one lock
+  double zipf = 0;          ///< the exponent; 0: uniformly
+
+  friend bool operator==(const LockChoice&, const LockChoice&) = default;
+};
+
 struct Step {
   StepKind kind{};
   std::string name;                  ///< acquire, extend, release: the lock; read, write, take, raise_fence: "store" or "store/register"
@@ -95,6 +103,7 @@ struct Step {
   std::optional<std::uint64_t> times;///< loop: how often; absent: to the end of the run
   std::vector<Step> body;            ///< loop
   bool shared = false;               ///< acquire: in shared mode, as a reader
+  LockChoice one_of{};               ///< acquire
 
   friend bool operator==(const Step&, const Step&) = default;
 };
@@ -140,6 +149,7 @@ struct ArrivalsSpec {
   std::string population;
   std::size_t first = 0, count = 0;  ///< among the scenario's clients
   Distribution between;              ///< the members' beginnings; also before the first
+  bool is_endless = false;           ///< the members are a pool, whose clients take one arrival after the other
 
   friend bool operator==(const ArrivalsSpec&, const ArrivalsSpec&) = default;
 };
@@ -216,6 +226,10 @@ struct FaultSpec {
   // Kinds that only one service knows (sim/service/own_fault.hpp).
   std::string lock;                             ///< if it is aimed at one; `processes` is the node that it befalls
   Values own;                                   ///< its settings
+  /// With an aim, `processes` or the first group are those who may have that role when the fault begins.
+  FaultAim aim = FaultAim::none;
+
+  bool has_rate_per_process() const { return rate && !processes.empty() && aim == FaultAim::none; }
 
   friend bool operator==(const FaultSpec&, const FaultSpec&) = default;
 };
@@ -289,6 +303,7 @@ struct Scenario : Deployment {
   std::vector<Choice> choices;  ///< recorded answers
   ReaderNotes notes;
   bool is_counterexample = false;  ///< "counterexample": written by a search, so reports also judge the lock's contract
+  Duration warm_up{0};             ///< the metrics of sim/scenario/cost/ leave it out
 
   /// The lock as this client has it.
   const LockOptions& algorithm_of(const ClientSpec& client) const {

@@ -106,6 +106,8 @@ Json schema_of(Shape shape) {
     case Shape::name:
     case Shape::lock_name:
       return refer_to("name");
+    case Shape::lock_or_set:
+      return {{"anyOf", {refer_to("name"), refer_to(ObjectKind::lock_set)}}};
     case Shape::flag:
       return type("boolean");
     case Shape::natural:

@@ -90,6 +90,10 @@ std::string words_of(const TriggerSpec& trigger) {
 
 std::string words_of_targets(const FaultSpec& fault) {
   if (!fault.lock.empty()) return fault.lock + " to " + listed(fault.processes);
+  if (fault.aim != FaultAim::none) {
+    const std::string role = (fault.aim == FaultAim::follower ? "a " : "the ") + std::string(fault_aim_names[static_cast<std::size_t>(fault.aim)]);
+    return fault.groups.size() < 2 ? role : role + (fault.one_way ? " -> " : " | ") + listed(fault.groups[1]);
+  }
   if (fault.groups.empty()) return listed(fault.processes);
   std::string text;
   for (const std::vector<std::string>& group : fault.groups)
@@ -105,7 +109,7 @@ std::string words_of_time(const FaultSpec& fault) {
   const bool at_once = fault.after.is_constant() && fault.after.base() == Duration(0);
   if (fault.when && !at_once) text += ", " + words_of(fault.after) + " later";
   if (fault.every) text = "every " + words_of(*fault.every);
-  if (fault.rate) text = format_rate(*fault.rate) + (fault.processes.size() > 1 ? " each" : "");
+  if (fault.rate) text = format_rate(*fault.rate) + (fault.has_rate_per_process() && fault.processes.size() > 1 ? " each" : "");
   if (fault.probability < 1) text += fmt::format(" (with probability {})", fault.probability);
   return text;
 }

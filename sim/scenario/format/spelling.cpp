@@ -35,6 +35,7 @@ std::vector<std::string> check_spellings() {
 }
 
 std::string canonical_metric(const std::string& name) {
+  if (name.starts_with("wait.")) return "acquire_latency" + name.substr(name.find('.'));
   const std::size_t begin = name.find('.') + 1, end = std::min(name.find('.', begin), name.size());
   const std::optional<Check> check = begin == 0 ? std::nullopt : check_named(name.substr(begin, end - begin));
   if (!check) return name;

@@ -8,6 +8,7 @@
 #include "algorithms/registry.hpp"
 #include "sim/scenario/format/spelling.hpp"
 #include "sim/scenario/format/step_search.hpp"
+#include "sim/scenario/format/cost_metrics.hpp"
 #include "sim/scenario/format/experiment_keys.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/services/list/words.hpp"
@@ -37,6 +38,7 @@ constexpr Setting scenario_keys[] = {
     {"seed", Shape::seed, "1",
      "the random seed; the same seed reproduces the run exactly"},
     {"duration", Shape::positive_duration, "60s", "length of the run, in simulated true time"},
+    {"warm_up", Shape::duration, "0s", "the beginning of the run that throughput, latency and the other costs leave out"},
     {"ties", Shape::ties, "\"fifo\"", "the order of events that fall on the same nanosecond"},
     {"nodes", Shape::nodes, "one node, n1", "the lock servers"},
     {"network", Shape::network, "500us each way", "latency, packet loss and sites"},
@@ -101,11 +103,14 @@ constexpr Setting client_keys[] = {
 
 constexpr Setting population_keys[] = {
     {"name", Shape::name, "", "in an array of populations: the prefix of the clients' names; required there"},
-    {"count", Shape::natural, "", "number of clients; required"},
+    {"count", Shape::natural, "", "number of clients; required, unless they arrive without end"},
     {"interarrival", Shape::distribution, "",
      "instead of \"starts\": the time between the starts of consecutive clients"},
+    {"rate", Shape::rate, "", "instead of \"interarrival\": Poisson arrivals, such as \"8/s\""},
+    {"max_clients", Shape::natural, "1000", "of arrivals without end: how many are served at once; further ones are queued"},
     {"does", Shape::steps, "", "their steps; or the following short form"},
-    {"lock", Shape::lock_name, "", "short form: the lock that each client acquires in a loop"},
+    {"lock", Shape::lock_or_set, "",
+     "short form: the lock that each client acquires in a loop, or once if they arrive at a \"rate\" or without end"},
     {"think", Shape::distribution, "\"0s\"", "short form: think time before each acquire"},
     {"hold", Shape::distribution, "\"0s\"", "short form: time in the critical section"},
     {"read_modify_write", Shape::register_, "",
@@ -116,7 +121,7 @@ constexpr Setting population_keys[] = {
 };
 
 constexpr Setting step_acquire_keys[] = {
-    {"acquire", Shape::lock_name, "", "the lock"},
+    {"acquire", Shape::lock_or_set, "", "the lock, or a set of which it draws one"},
     {"if_refused", Shape::if_refused, "\"stop\"", "what the client does when the acquire fails"},
     {"within", Shape::duration, "no limit",
      "acquire timeout, on the client's monotonic clock; 0s: try once without waiting"},
@@ -329,6 +334,13 @@ constexpr ObjectSettings exponential_object = documents("exponential", "An expon
 constexpr ObjectSettings pareto_object = documents("pareto", "A Pareto distribution", pareto_keys);
 constexpr ObjectSettings empirical_object = documents("empirical", "Measured values from a file", empirical_keys);
 
+constexpr Setting lock_set_keys[] = {
+    {"name", Shape::lock_name, "\"lock\"", "the locks are NAME-1, NAME-2, ...; a release of NAME means the one that was drawn"},
+    {"count", Shape::natural, "", "number of locks; required"},
+    {"zipf", Shape::number, "0", "the exponent of Zipf's law, by which NAME-1 is the hottest; 0: all are equally likely"},
+};
+constexpr ObjectSettings lock_set_object = documents("lock_set", "Locks of which each acquire draws one", lock_set_keys);
+
 // In the order of ObjectKind.
 constexpr std::array<const ObjectSettings*, static_cast<std::size_t>(ObjectKind::count)> objects = {
     &scenario_object, &nodes_settings, &store_settings, &network_settings, &site_object, &between_sites_object,
@@ -336,7 +348,7 @@ constexpr std::array<const ObjectSettings*, static_cast<std::size_t>(ObjectKind:
     &step_acquire_object, &step_work_object, &step_sleep_object, &step_read_object, &step_write_object,
     &step_take_object, &step_raise_fence_object, &step_extend_object, &step_release_object, &step_loop_object,
     &fault_object, &trigger_object, &bounds_settings, &expect_object, &choice_object, &distribution_object,
-    &normal_object, &lognormal_object, &exponential_object, &pareto_object, &empirical_object,
+    &normal_object, &lognormal_object, &exponential_object, &pareto_object, &empirical_object, &lock_set_object,
 };
 
 constexpr StepWord steps[] = {
@@ -423,6 +435,19 @@ constexpr Word distributions[] = {
 };
 
 constexpr MetricWord metrics[] = {
+    {"throughput", MetricUnit::rate, "grants per second"},
+    {"served", MetricUnit::share, "fraction of acquires that were granted within 1 s"},
+    {"served.<deadline>", MetricUnit::share, "the same within another time, such as served.250ms"},
+    {"acquire_latency.mean", MetricUnit::duration, "mean wait, from the acquire call to the grant; wait.mean is the same"},
+    {"acquire_latency.p50", MetricUnit::duration, "median wait"},
+    {"acquire_latency.p90", MetricUnit::duration, "90th percentile of the wait"},
+    {"acquire_latency.p99", MetricUnit::duration, "99th percentile of the wait"},
+    {"acquire_latency.p<percent>", MetricUnit::duration, "any other percentile, such as acquire_latency.p99.9"},
+    {"acquire_latency.max", MetricUnit::duration, "longest wait"},
+    {"fairness", MetricUnit::ratio, "Jain's index of the clients' grants: 1 if equal, 1/n if one of n got all"},
+    {"messages_per_grant", MetricUnit::ratio, "messages delivered per grant, with those between servers"},
+    {"longest_outage", MetricUnit::duration, "longest time in which a lock was wanted and had no running holder"},
+    {"makespan", MetricUnit::duration, "true time by which the last client had left its critical section or given up"},
     {"simulated", MetricUnit::duration, "simulated length of the run, in true time"},
     {"events", MetricUnit::number, "events that the simulator executed"},
     {"messages", MetricUnit::number, "messages delivered"},
@@ -448,14 +473,10 @@ constexpr MetricWord metrics[] = {
     {"last_violation.at", MetricUnit::duration, "true time by which all violations had ended"},
     {"last_violation.<check>.at", MetricUnit::duration, "true time by which all violations of one check had ended"},
     {"longest.<check>", MetricUnit::duration, "length of the longest violation of one check"},
-    {"acquire_latency.p50", MetricUnit::duration, "median acquire latency, from the acquire call to the grant"},
-    {"acquire_latency.p90", MetricUnit::duration, "90th percentile of acquire latency"},
-    {"acquire_latency.p99", MetricUnit::duration, "99th percentile of acquire latency"},
-    {"acquire_latency.max", MetricUnit::duration, "maximum acquire latency"},
     {"acquire_latency.count", MetricUnit::number, "number of acquire latency samples"},
     {"holders_max", MetricUnit::number, "maximum number of concurrent holders of one lock"},
     {"availability", MetricUnit::share,
-     "fraction of the run in which no lock was wanted without having a holder; a paused holder counts as one"},
+     "fraction of the run in which each lock was held or unwanted. Ordinary round trips lower it, so compare locks by served"},
     {"time_inside", MetricUnit::duration,
      "total time in critical sections; divided by the length of the run, it is the mean number of holders"},
     {"overlaps", MetricUnit::number, "grants whose critical section overlapped another of the same lock"},
@@ -487,7 +508,7 @@ void collect_locks(const std::vector<Step>& steps_of_client, std::set<std::strin
 
 bool acquires(const std::vector<Step>& steps_of_client, std::string_view lock) {
   return any_step(steps_of_client,
-                  [lock](const Step& step) { return step.kind == StepKind::acquire && step.name == lock; });
+                  [lock](const Step& step) { return step.kind == StepKind::acquire && step.name == lock && step.one_of.count == 0; });
 }
 
 /// Is `name` a register of the scenario, as steps name it?
@@ -643,6 +664,7 @@ std::vector<std::string> algorithm_names() {
 }
 
 std::optional<MetricUnit> known_metric(std::string_view name, const Scenario& scenario) {
+  if (const std::optional<CostMetric> cost = cost_metric(name)) return cost->unit();
   for (const MetricWord& metric : metrics) {
     const std::size_t open = metric.pattern.find('<');
     if (open == std::string_view::npos) {
@@ -688,6 +710,8 @@ std::vector<std::string> metric_names(const Scenario& scenario) {
     const std::string_view what = metric.pattern.substr(open + 1, close - open - 1);
     std::vector<std::string> names;
     if (what == "check") names = check_names();
+    if (what == "deadline") names = {"100ms"};
+    if (what == "percent") names = {"99.9"};
     if (what == "lock") names = lock_names(scenario);
     if (what == "client") {
       for (const ClientSpec& client : scenario.clients) {

@@ -84,6 +84,7 @@ enum class Shape : std::uint8_t {
   empirical,
   column,
   unit,
+  lock_or_set,
 };
 
 /// The kinds of objects that a scenario is made of.
@@ -121,6 +122,7 @@ enum class ObjectKind : std::uint8_t {
   exponential,
   pareto,
   empirical,
+  lock_set,
   count
 };
 
@@ -203,7 +205,7 @@ std::vector<std::string> operation_names();  ///< without "none"
 std::vector<std::string> algorithm_names();
 
 // --- metrics: what {"expect": {"numbers": ..}} can compare ---
-enum class MetricUnit : std::uint8_t { number, duration, share };
+enum class MetricUnit : std::uint8_t { number, duration, share, ratio, rate };
 /// Patterns such as "violations.<check>", for documentation.
 struct MetricWord {
   std::string_view pattern;

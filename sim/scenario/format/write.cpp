@@ -46,6 +46,7 @@ void write_head(const Scenario& scenario, Json& root) {
     append(root, "counterexample", scenario.is_counterexample);
   append(root, "seed", scenario.seed);
   append(root, "duration", duration(scenario.duration));
+  if (scenario.warm_up > 0s) append(root, "warm_up", duration(scenario.warm_up));
   if (scenario.shuffle_ties) append(root, "ties", word(tie_words(), 1));
 }
 

@@ -2,6 +2,7 @@
 #include <set>
 
 #include "algorithms/registry.hpp"
+#include "sim/scenario/format/workload.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/format/write_parts.hpp"
 
@@ -18,6 +19,8 @@ Json step_of(const Step& step) {
   switch (step.kind) {
     case StepKind::acquire: {
       Json object{{name, step.name}};
+      if (step.one_of.count > 0) object[name] = {{"name", step.name}, {"count", step.one_of.count}};
+      if (step.one_of.zipf > 0) object[name]["zipf"] = number(step.one_of.zipf);
       if (step.if_refused != IfRefused::stop) object["if_refused"] = word(if_refused_words(), step.if_refused);
       if (step.within) object["within"] = duration(*step.within);
       if (step.shared) object["shared"] = true;
@@ -140,9 +143,9 @@ void write_clients(const Scenario& scenario, Json& root) {
     append(clients, scenario.clients[i].name, std::move(object));
   }
   for (const Group& group : groups) {
-    Json object{{"count", group.count}};
-    for (const ArrivalsSpec& one : scenario.arrivals)
-      if (one.first == group.first) append(object, "interarrival", to_json(one.between));
+    const ArrivalsSpec* arrivals = arrivals_of(scenario, group.first);
+    Json object{{arrivals != nullptr && arrivals->is_endless ? "max_clients" : "count", group.count}};
+    if (arrivals != nullptr) append(object, "interarrival", to_json(arrivals->between));
     describe(scenario, scenario.clients[group.first], object);
     append(populations, group.name, std::move(object));
   }

@@ -43,6 +43,12 @@ Json trigger_of(const TriggerSpec& trigger) {
 
 Json list_or_one(const std::vector<std::string>& names) { return names.size() == 1 ? Json(names[0]) : Json(names); }
 
+Json groups_of(const FaultSpec& fault) {
+  Json groups = fault.groups;
+  if (fault.aim != FaultAim::none) groups[0] = Json::array({fault_aim_names[static_cast<std::size_t>(fault.aim)]});
+  return groups;
+}
+
 void write_data(const FaultSpec& fault, Json& object) {
   if (fault.data_kept) append(object, "data", word(data_words(), *fault.data_kept ? 1 : 0));
 }
@@ -66,12 +72,12 @@ Json to_json(const FaultSpec& fault) {
     append(object, name, fault.lock);
     append(object, "to", fault.processes.front());
   } else if (kind->target != FaultTarget::link) {
-    append(object, name, list_or_one(fault.processes));
+    append(object, name, fault.aim == FaultAim::none ? list_or_one(fault.processes) : Json(fault_aim_names[static_cast<std::size_t>(fault.aim)]));
   } else if (fault.kind == FaultKind::loss) {
     append(object, name, number(fault.loss));
-    append(object, "between", fault.groups);
+    append(object, "between", groups_of(fault));
   } else {
-    append(object, name, fault.groups);
+    append(object, name, groups_of(fault));
   }
   if (kind->target == FaultTarget::link && fault.one_way) append(object, "one_way", true);
   if (fault.lasts) append(object, "for", to_json(*fault.lasts));

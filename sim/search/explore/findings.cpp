@@ -329,7 +329,7 @@ std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const
   if (!options.only_expectations) findings = findings_in(scenario, run, options.checks);
   for (const NumberExpectation& expected : options.expectations) {
     const auto [found, is_met, counts_unfinished] =
-        analysis::judge_bound(expected, Metrics(run, scenario, {expected.metric}), run);
+        analysis::judge_bound(expected, Metrics(run, scenario, {expected.metric}));
     if (is_met) continue;
     const std::string cause =
         found ? cause_of(expected, *found, scenario, run)

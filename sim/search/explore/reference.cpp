@@ -20,6 +20,7 @@ LockOptions with_settings_of(const LockOptions& own, LockOptions reference) {
   if (from.uses("ttl") && to.uses("ttl") && own.ttl != LockOptions::no_ttl) reference.ttl = own.ttl;
   if (to.uses("retry_count")) reference.retry_count = own.retry_count;
   if (to.uses("retry_delay") && own.retry_delay.expected() > 0s) reference.retry_delay = own.retry_delay;
+  if (to.uses("backoff")) reference.backoff = own.backoff;
   if (to.uses("node_timeout") && own.node_timeout != from.defaults.node_timeout)
     reference.node_timeout = own.node_timeout;
   if (to.uses("lock_delay") && from.uses("lock_delay")) reference.lock_delay = own.lock_delay;

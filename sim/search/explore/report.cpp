@@ -180,7 +180,7 @@ std::string_view hint_for(const Finding& finding, const analysis::Contract& cont
   using enum analysis::Obligation;
   const analysis::Obligation broken = finding.breach.value().obligation;
   const LockOptions& lock = finding.scenario.algorithm;
-  if (broken == availability && contract.voters > 1 && lock.retry_delay.is_constant())
+  if (broken == availability && contract.voters > 1 && !lock.backoff && lock.retry_delay.is_constant())
     return "with a constant \"retry_delay\", clients that have split the nodes between them meet again";
   if (!find_algorithm(lock.name)->terms_are_declared) return "";
   if (broken == exclusion && contract.is_exclusive() && finding.scenario.faults.empty() && contract.warnings.empty())

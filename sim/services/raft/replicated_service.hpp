@@ -44,7 +44,7 @@ class ReplicatedService : public Service, private StateMachine {
   void lose_memory() override;
 
   /// It leads, and has performed all that was committed under earlier leaders.
-  bool leads() const { return !raft_ || (raft_->leads() && leads_in_ == raft_->current_term()); }
+  bool leads() const override { return !raft_ || (raft_->leads() && leads_in_ == raft_->current_term()); }
   /// nullptr: it is alone.
   const Raft* raft() const { return raft_ ? &*raft_ : nullptr; }
 

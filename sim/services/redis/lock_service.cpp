@@ -128,7 +128,7 @@ class RedisInstallation : public Installation {
   }
 
   std::unique_ptr<Router> make_slot_table(const std::string& client) {
-    SlotTableOptions table{.redirections = static_cast<unsigned>(place_->redirections)};
+    SlotTableOptions table{.redirections = static_cast<unsigned>(place_->redirections), .names = &world().trace()};
     table.owners.resize(slots);
     for (const ClusterOptions::Member& member : cluster_.members) {
       table.nodes.push_back(NodeId(member.id.value));

@@ -252,6 +252,8 @@ void RedisNode::crashed(Ending how) {
   if (persistence_) persistence_->ended(how);
 }
 
+bool RedisNode::leads() const { return replication_ == nullptr || !replication_->is_replica(); }
+
 bool RedisNode::commits_first() const { return persistence_ != nullptr && persistence_->commits_first(); }
 Duration RedisNode::commit() { return persistence_->commit(); }
 void RedisNode::committed() { persistence_->committed(); }

@@ -66,6 +66,7 @@ class RedisNode : public Service {
   bool awaits(ProcessId from, const ServerMessage& message) const override;
   bool has_disk() const override { return persistence_ != nullptr; }
   void load() override;
+  bool leads() const override;
   bool commits_first() const override;
   Duration commit() override;
   void committed() override;

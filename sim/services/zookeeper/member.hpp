@@ -37,7 +37,7 @@ class Member : public Service, private Executor, private EventReceiver {
   bool has_disk() const override { return true; }
   void lose_memory() override;
 
-  bool leads() const { return broadcast_.leads(); }
+  bool leads() const override { return broadcast_.leads(); }
   const DataTree& tree() const { return state_.tree; }
 
  private:

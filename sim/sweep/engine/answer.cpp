@@ -173,12 +173,12 @@ std::string found_at(const SweepReport& report, std::size_t question, std::size_
   const NumberQuestion& asked = report.points[point].questions[question];
   const NumberFigures& number = report.figures[point].numbers[question];
   if (number.share) return percent(number.share->value) + " of the runs";
-  if (!number.mean) return "no samples";
-  const double mean = number.mean->value;
-  return (asked.unit == MetricUnit::duration ? short_time(mean)
+  if (!number.pooled) return "no samples";
+  const double mean = number.pooled->value;
+  return (number.pooled->is_lower_bound ? "at least " : "") + (asked.unit == MetricUnit::duration ? short_time(mean)
           : asked.unit == MetricUnit::share  ? percent(mean)
                                              : short_number(mean)) +
-         " on average";
+         (asked.unit == MetricUnit::rate ? "/s" : "") + (number.pooled->method.starts_with("mean") ? " on average" : "");
 }
 
 /// What --estimate asked for, before anything else; empty when it did not.
@@ -190,7 +190,7 @@ std::string answers_to_questions(const SweepReport& report) {
     if (std::any_of(report.figures.begin(), report.figures.end(), has_no_run)) break;
     const auto value = [&](std::size_t point) {
       const NumberFigures& number = report.figures[point].numbers[i];
-      return number.share ? number.share->value : number.mean ? number.mean->value : 0;
+      return number.share ? number.share->value : number.pooled ? number.pooled->value : 0;
     };
     std::size_t least = 0, most = 0;
     for (std::size_t point = 0; point < report.figures.size(); ++point) {
@@ -201,7 +201,7 @@ std::string answers_to_questions(const SweepReport& report) {
     text += asked.text + (asked.bound ? " in " : ": ") + found_at(report, i, most);
     const auto interval = [&](std::size_t point) {
       const NumberFigures& number = report.figures[point].numbers[i];
-      return number.share ? number.share->interval : number.mean ? number.mean->interval : Interval{};
+      return number.share ? number.share->interval : number.pooled ? number.pooled->estimate().interval : Interval{};
     };
     const bool is_clear = interval(least).high < interval(most).low;
     if (report.figures.size() > 1 && !is_clear)

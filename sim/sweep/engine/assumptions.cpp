@@ -10,6 +10,7 @@
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/step_search.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
+#include "sim/scenario/format/workload.hpp"
 #include "sim/report/plain_numbers.hpp"
 
 namespace lockstep {
@@ -56,17 +57,11 @@ std::string words_of_steps(const std::vector<Step>& steps) {
       continue;
     }
     text += kind;
+    if (step.one_of.count > 0) text += ' ' + words_of_choice(step.one_of) + ':';
     if (!step.name.empty()) text += " " + step.name;
     if (step.kind == StepKind::work || step.kind == StepKind::sleep) text += " " + usual_words(step.duration);
   }
   return text;
-}
-
-/// "worker" of "worker-12"
-std::string_view family_of(std::string_view name) {
-  const std::size_t end = name.find_last_not_of("0123456789");
-  const bool is_member = end != std::string_view::npos && end > 0 && end + 1 < name.size() && name[end] == '-';
-  return is_member ? name.substr(0, end) : name;
 }
 
 /// "worker (3): again and again ..; alice: ..".
@@ -78,11 +73,13 @@ std::string words_of_clients(const Scenario& scenario) {
   for (std::size_t i = 0, next = 0; i < count; i = next) {
     const ClientSpec& first = scenario.clients[i];
     const auto is_alike = [&first](const ClientSpec& other) {
-      return family_of(other.name) == family_of(first.name) && other.does == first.does;
+      return population_of(other.name) == population_of(first.name) && other.does == first.does;
     };
     for (next = i + 1; next < count && is_alike(scenario.clients[next]);) ++next;
     if (++groups > groups_max) return text + fmt::format("; and {} more", count - i);
-    const std::string who = next - i > 1 ? fmt::format("{} {}s", next - i, family_of(first.name)) : first.name;
+    std::string who = next - i > 1 ? fmt::format("{} {}s", next - i, population_of(first.name)) : first.name;
+    if (const ArrivalsSpec* arrivals = arrivals_of(scenario, i))
+      who = fmt::format("{}{} ({})", arrivals->is_endless ? "up to " : "", who, words_of_arrivals(*arrivals));
     text += (text.empty() ? "" : "; ") + who + ": " + words_of_steps(first.does);
   }
   return text;
@@ -108,6 +105,17 @@ std::string usual_words(const Distribution& d) {
   return fmt::format("p50 {} / p99 {}", words_of(d.quantile(0.5)), words_of(d.quantile(0.99)));
 }
 
+std::string words_of_arrivals(const ArrivalsSpec& arrivals) {
+  const Distribution& between = arrivals.between;
+  if (between == Distribution::exponential(between.expected()))
+    return "Poisson arrivals at " + short_number(1e9 / static_cast<double>(between.expected().count())) + "/s";
+  return "an arrival every " + usual_words(between);
+}
+
+std::string words_of_choice(const LockChoice& choice) {
+  return fmt::format("one of {} locks ({})", grouped(choice.count), choice.zipf == 0 ? "uniform" : fmt::format("Zipf {}", choice.zipf));
+}
+
 std::vector<SettingLine> assumptions_of(const Scenario& scenario) {
   std::vector<SettingLine> lines = {{"lock", words_of_lock(scenario)},
                                     {"servers", words_of_servers(scenario)}};
@@ -128,8 +136,11 @@ bool works_for_ever(const Scenario& scenario) { return analysis::has_endless_wor
 bool is_steady(const Scenario& scenario) {
   // The workers of jobs go on as long as there are jobs.
   const auto others = static_cast<std::ptrdiff_t>(scenario.jobs ? scenario.jobs->first_worker : scenario.clients.size());
-  return std::all_of(scenario.clients.begin(), scenario.clients.begin() + others,
-                     [](const ClientSpec& client) { return is_endless(client.does); }) &&
+  const auto goes_on = [&scenario](const ClientSpec& client) {
+    const ArrivalsSpec* arrivals = arrivals_of(scenario, static_cast<std::size_t>(&client - scenario.clients.data()));
+    return is_endless(client.does) || (arrivals != nullptr && arrivals->is_endless);
+  };
+  return std::all_of(scenario.clients.begin(), scenario.clients.begin() + others, goes_on) &&
          std::none_of(scenario.faults.begin(), scenario.faults.end(),
                       [](const FaultSpec& fault) { return fault.at || fault.when; });
 }

@@ -24,4 +24,9 @@ bool works_for_ever(const Scenario& scenario);
 /// something happens in an hour of operation; a story that is over says nothing about the time after it.
 bool is_steady(const Scenario& scenario);
 
+/// "Poisson arrivals at 8/s".
+std::string words_of_arrivals(const ArrivalsSpec& arrivals);
+/// "one of 1000 locks (Zipf 0.99)".
+std::string words_of_choice(const LockChoice& choice);
+
 }  // namespace lockstep

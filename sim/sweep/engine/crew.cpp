@@ -10,7 +10,7 @@
 
 #include "sim/report/progress.hpp"
 #include "sim/sweep/engine/further_runs.hpp"
-#include "sim/sweep/engine/seeds.hpp"
+#include "sim/sweep/engine/measured_run.hpp"
 
 namespace lockstep {
 namespace {
@@ -93,13 +93,13 @@ Batch do_runs(const SweepPlan& plan, const SweepPoint& point, Stretch runs) { re
 Batch do_task(const SweepPlan& plan, const SweepPoint& point, SweepTask task) {
   const Stretch runs = task.runs;
   Batch batch{.runs = runs};
-  RunOptions options{.until = plan.until, .changes = changes_of(point)};
+  PointRunner runner(plan, point);
   for (std::uint64_t i = 0; i < runs.count; ++i) try {
     const std::uint64_t replication = runs.first + i;
-    options.seed = replication_seed(point.scenario.seed, replication);
-    const Run one = run(point.scenario, options);
+    const MeasuredRun measured = runner.run(replication);
+    const Run& one = measured.run;
     if (i == 0) batch.first_digest = one.trace.digest();
-    batch.tally.add(one, replication, point.questions, numbers_found(point.questions, one, point.scenario));
+    runner.add_to(batch.tally, measured, replication);
     if (plan.is_experiment()) count_longer_run(point.scenario, one, batch.tally.after_end);
     if (const auto evidence = sampled_evidence(point.scenario, one, replication, task.earlier)) {
       task.earlier.merge(*evidence);

@@ -9,6 +9,7 @@
 #include "sim/report/table.hpp"
 #include "sim/scenario/format/experiment_keys.hpp"
 #include "sim/scenario/format/json_cursor.hpp"
+#include "sim/scenario/format/spelling.hpp"
 #include "sim/scenario/value_list.hpp"
 #include "sim/scenario/variant.hpp"
 
@@ -163,7 +164,45 @@ void read_variants(const JsonCursor& at, ExperimentSpec& experiment) {
   }
 }
 
+void read_baseline(const JsonCursor& at, ExperimentSpec& experiment) {
+  std::vector<std::string> names;
+  for (const VariantSpec& variant : experiment.variants) names.push_back(variant.name);
+  const std::string name = label_of(at.value());
+  if (std::count(names.begin(), names.end(), name) > 0)
+    experiment.baseline = name;
+  else
+    at.expected("the name of a variant", describe(at.value()), suggest(name, names).value_or(""));
+}
+
+/// So that the table has the numbers behind each chart.
+void ask_for_figures(ExperimentSpec& experiment) {
+  const bool has_metrics = !experiment.metrics.empty();
+  const auto ask = [&experiment](const std::string& metric, const std::string& place) {
+    if (std::none_of(experiment.metrics.begin(), experiment.metrics.end(),
+                     [&](const auto& each) { return question_key(each.text) == question_key(metric); }))
+      experiment.metrics.push_back({metric, place});
+  };
+  for (const FigureSpec& figure : experiment.figures) {
+    if (figure.form == FigureSpec::Form::grants_per_client) {
+      if (!has_metrics) ask("fairness", figure.place);
+    } else if (figure.form == FigureSpec::Form::wait_distribution) {
+      if (!has_metrics) ask("acquire_latency.p99", figure.place);
+    } else if (const std::optional<std::size_t> hit = hit_named(figure.shown); !hit) {
+      ask(figure.shown, figure.place);
+    } else if (std::count(experiment.checks.begin(), experiment.checks.end(), *hit) == 0) {
+      experiment.checks.push_back(*hit);
+    }
+  }
+}
+
 }  // namespace
+
+std::string question_key(const std::string& text) {
+  const std::size_t sign = std::min(text.find_first_of("<>=!"), text.size());
+  std::string key = canonical_metric(std::string(trimmed(text.substr(0, sign)))) + text.substr(sign);
+  std::erase(key, ' ');
+  return key;
+}
 
 ExperimentSpec read_experiment(const Json& json, Problems& problems) {
   ExperimentSpec experiment;
@@ -181,9 +220,13 @@ ExperimentSpec read_experiment(const Json& json, Problems& problems) {
   if (const auto at = object.take("variants")) read_variants(*at, experiment);
   for (const auto& label : members_of(object.take("labels"), R"(an object such as {"/faults/0/for": "pause length"})"))
     if (is_setting(label)) label.value.text();
+  if (const auto at = object.take("baseline")) read_baseline(*at, experiment);
+  experiment.hides_other_checks = object.has("checks");
   experiment.checks = read_hits(object.take("checks"));
   for (const JsonCursor& metric : each_of(object.take("metrics")))
     if (const auto text = metric.text("the name of a metric")) experiment.metrics.push_back({*text, metric.pointer()});
+  if (const auto at = object.take("figures")) experiment.figures = read_figures(*at);
+  ask_for_figures(experiment);
   for (const JsonCursor& one : each_of(object.take("expect"))) read_assertions(one, std::nullopt, experiment);
   return experiment;
 }

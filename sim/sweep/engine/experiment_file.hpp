@@ -1,6 +1,7 @@
 // A scenario's key "experiment" as data. docs/guides/experiments.md explains it.
 #pragma once
 
+#include "sim/sweep/engine/experiment_figures.hpp"
 #include "sim/sweep/engine/plan.hpp"
 
 namespace lockstep {
@@ -38,7 +39,13 @@ struct ExperimentSpec {
   std::vector<Question> metrics;
   std::vector<Question> bounds;  ///< of the expectations
   std::vector<ExperimentExpectation> expectations;
+  bool hides_other_checks = false;  ///< the file has "checks", though perhaps none
+  std::optional<std::string> baseline;
+  std::vector<FigureSpec> figures;  ///< their checks and metrics are among those above
 };
+
+/// Equal for two spellings of a metric, or of a bound on one.
+std::string question_key(const std::string& text);
 
 /// What is valid of the key's value. Overrides and metrics depend on the scenario, and are not validated here.
 ExperimentSpec read_experiment(const Json& json, Problems& problems);

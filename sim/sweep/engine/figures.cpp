@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "sim/scenario/format/workload.hpp"
+
 namespace lockstep {
 namespace {
 
@@ -53,7 +55,7 @@ NumberFigures figures_of(const SweepPlan& plan, const NumberQuestion& question, 
   if (number.runs == 0) return figures;
   const auto count = static_cast<double>(number.runs);
   const double sum = to_double(number.above) - to_double(number.below);
-  const double unit = question.unit == MetricUnit::duration ? 1000 : question.unit == MetricUnit::share ? 1e-9 : 1;
+  const double unit = question.unit == MetricUnit::duration ? 1000 : question.unit == MetricUnit::share ? 1e-9 : 1 / units_per_one(question.unit);
   Interval interval{sum / count, sum / count};
   if (number.runs > 1) interval = mean_interval(count, sum, to_double(number.squares), plan.confidence);
   figures.mean = Estimate{sum / count * unit, {interval.low * unit, interval.high * unit}};
@@ -92,6 +94,7 @@ PointFigures figures_of(const SweepPlan& plan, const PointResult& result) {
   figures.after_end = tally.after_end;
   figures.unserved = tally.unserved;
   figures.evidence = tally.evidence;
+  figures.costs = tally.costs;
   figures.outcomes = tally.outcomes;
   figures.all_alike = tally.runs > 1 && tally.lowest_outcome == tally.highest_outcome;
   const auto grants = static_cast<double>(tally.acquisitions);
@@ -121,6 +124,11 @@ PointFigures figures_of(const SweepPlan& plan, const PointResult& result) {
   return figures;
 }
 
+std::string NumberFigures::words(MetricUnit unit) const {
+  if (!pooled) return "-";
+  return (pooled->is_lower_bound ? "\u2265 " : "") + mean_words(pooled->estimate(), unit);
+}
+
 bool SweepReport::seen(std::size_t check) const {
   return std::any_of(figures.begin(), figures.end(),
                      [check](const PointFigures& point) { return point.checks[check].runs > 0; });
@@ -144,8 +152,12 @@ SweepReport report_of(const SweepPlan& plan, const std::vector<SweepPoint>& poin
     const PointResult result = schedule.result(i);
     PointFigures figures = figures_of(plan, result);
     const Tally& tally = result.tally;
-    for (std::size_t q = 0; q < tally.numbers.size(); ++q)
+    for (std::size_t q = 0; q < tally.numbers.size(); ++q) {
       figures.numbers.push_back(figures_of(plan, points[i].questions[q], tally.numbers[q], tally.runs));
+      figures.numbers.back().pooled = pooled_of(points[i].questions[q], q, tally, plan.confidence);
+    }
+    // The end of a run always interrupts some of the clients that keep arriving.
+    if (has_steady_arrivals(points[i].scenario)) figures.unserved = 0;
     report.figures.push_back(std::move(figures));
   }
   return report;

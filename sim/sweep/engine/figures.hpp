@@ -8,6 +8,7 @@
 
 #include "sim/analysis/verdict.hpp"
 #include "sim/report/plain_numbers.hpp"
+#include "sim/sweep/engine/pooled.hpp"
 #include "sim/sweep/engine/schedule.hpp"
 
 namespace lockstep {
@@ -28,6 +29,10 @@ struct NumberFigures {
   std::uint64_t holds = 0;          ///< in which its bound holds
   std::optional<Estimate> share;    ///< of all runs: those in which the bound holds; nothing without a bound
   std::optional<Estimate> mean;     ///< over the runs that have it; a time in ns, a share from 0 to 1
+  std::optional<Pooled> pooled{};   ///< what tables and charts show
+
+  /// "71.2 ms (68.1 to 74.3)", or "-".
+  std::string words(MetricUnit unit) const;
 };
 
 struct PointFigures {
@@ -56,6 +61,7 @@ struct PointFigures {
   AfterEnd after_end{};
   std::uint64_t unserved = 0;  ///< see Tally
   analysis::CaveatEvidence evidence{};
+  CostTally costs{};
 };
 
 inline constexpr std::array<std::string_view, 4> latency_names = {"p50", "p90", "p99", "max"};

@@ -66,6 +66,7 @@ struct SweepPoint {
   /// Of each value in its variation. Nothing: the parameter does not apply, and this point stands for all its values.
   std::vector<std::optional<std::size_t>> indices{};
   std::vector<std::string> not_applying{};  ///< pointers of settings that this lock or variant does not take
+  FigureNeeds needs{};                      ///< the same at every point
 
   bool has_parameter(std::size_t variation) const { return variation >= indices.size() || indices[variation]; }
 };

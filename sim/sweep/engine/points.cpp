@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/kernel/random.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/variant.hpp"
 #include "sim/sweep/engine/experiment_file.hpp"
@@ -240,6 +241,10 @@ class PointMaker {
       for (const NumberQuestion& question : questions)
         if (plan_.is_experiment() || known_metric(question.metric, point.scenario)) point.questions.push_back(question);
       for (NumberQuestion& question : questions_of(point.scenario)) point.questions.push_back(std::move(question));
+      point.needs = needs_of(experiment_.figures);
+      if (const FigureNeeds& needs = point.needs; needs.any())
+        point.key = to_hex(random::hash(fmt::format("{} {} {} {}", point.key, fmt::join(needs.over_time, " "),
+                                                    needs.wait_distribution, needs.grants_per_client)));
       point.key = key_with_questions(plan_, point.key, point.questions);
     }
   }

@@ -21,7 +21,7 @@ ParsedNumberQuestion parse_question(const std::string& text, const Scenario& sce
   if (!unit) {
     const std::optional<std::string> meant = suggest(metric, metric_names(scenario));
     return {std::nullopt, fmt::format("expected a metric, found {}{}", quote(metric),
-                                      meant ? "; did you mean \"" + *meant + "\"?" : "")};
+                                      meant ? "; did you mean \"" + *meant + "\"?" : "; see: lockstep list metrics")};
   }
   NumberQuestion question{.text = metric, .metric = metric, .unit = *unit, .bound = {}};
   if (sign == text.size()) return {question, ""};
@@ -42,17 +42,18 @@ std::vector<NumberQuestion> questions_of(const Scenario& scenario) {
   return questions;
 }
 
-std::vector<FoundNumber> numbers_found(const std::vector<NumberQuestion>& questions, const Run& run, const Scenario& scenario) {
+std::vector<FoundNumber> numbers_found(const std::vector<NumberQuestion>& questions, const Run& run, const Scenario& scenario,
+                                       std::shared_ptr<const cost::Costs> costs) {
   std::vector<FoundNumber> found;
   if (questions.empty()) return found;
   std::vector<std::string> names;
   names.reserve(questions.size());
   found.reserve(questions.size());
   for (const NumberQuestion& question : questions) names.push_back(question.metric);
-  const Metrics metrics(run, scenario, std::move(names));
+  const Metrics metrics(run, scenario, std::move(names), std::move(costs));
   for (const NumberQuestion& question : questions) {
     const std::optional<std::int64_t> value = metrics.value(question.metric);
-    found.push_back({value, question.bound && analysis::judge_bound(*question.bound, metrics, run).holds});
+    found.push_back({value, question.bound && analysis::judge_bound(*question.bound, metrics).holds});
   }
   return found;
 }

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/format/vocabulary.hpp"
+#include "sim/scenario/format/cost_metrics.hpp"
 #include "sim/scenario/run.hpp"
 
 namespace lockstep {
@@ -20,6 +20,7 @@ struct NumberQuestion {
   std::string metric;
   MetricUnit unit = MetricUnit::number;
   std::optional<NumberExpectation> bound;
+  std::optional<CostMetric> cost = cost_metric(metric);
 };
 
 /// A question about runs of `scenario`, or what is wrong with it: "expected ..., found ...".
@@ -38,6 +39,7 @@ struct FoundNumber {
   std::optional<std::int64_t> value;
   bool holds = false;
 };
-std::vector<FoundNumber> numbers_found(const std::vector<NumberQuestion>& questions, const Run& run, const Scenario& scenario);
+std::vector<FoundNumber> numbers_found(const std::vector<NumberQuestion>& questions, const Run& run, const Scenario& scenario,
+                                       std::shared_ptr<const cost::Costs> costs = nullptr);
 
 }  // namespace lockstep

@@ -86,7 +86,8 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
   const RunMeasures measures(run);
   const TrueTime done = runs > 0 && unfired_faults.empty() ? TrueTime() : end_of_activity(run);
   const auto has_fired = [&run, done](std::uint64_t fault) {
-    return fault >= run.fault_begins.size() || run.fault_begins[static_cast<std::size_t>(fault)] <= done;
+    return fault >= run.fault_begins.size() || run.fault_begins[static_cast<std::size_t>(fault)] <= done ||
+           (run.costs != nullptr && run.fault_begins[static_cast<std::size_t>(fault)] != TrueTime::max());
   };
   for (std::size_t fault = 0; runs == 0 && fault < run.fault_begins.size(); ++fault) unfired_faults.push_back(fault);
   std::erase_if(unfired_faults, has_fired);
@@ -100,6 +101,8 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
     ++hits[static_cast<std::size_t>(violation.check)];
     ++hits[any_check];
   }
+  hits[static_cast<std::size_t>(Check::mutual_exclusion)] += run.late_overlaps();
+  hits[any_check] += run.late_overlaps();
   hits[data_check] = times_data_suffered(run);
   for (std::size_t i = 0; i < hits_in_use(); ++i) count(checks[i], hits[i], measures.acquisitions, replication);
 
@@ -155,6 +158,7 @@ void Tally::merge(const Tally& other) {
   unserved += other.unserved;
   observed.merge(other.observed);
   evidence.merge(other.evidence);
+  costs.merge(other.costs);
   for (std::size_t i = 0; i < hits_in_use(); ++i) {
     checks[i].runs += other.checks[i].runs;
     checks[i].violations += other.checks[i].violations;

@@ -15,10 +15,11 @@
 #include "sim/check/check_table.hpp"
 #include "sim/input/json_text.hpp"
 #include "sim/scenario/run.hpp"
-#include "sim/sweep/engine/histogram.hpp"
+#include "sim/sweep/engine/cost_tally.hpp"
+#include "sim/scenario/cost/histogram.hpp"
 #include "sim/sweep/engine/question.hpp"
 #include "sim/sweep/engine/run_measures.hpp"
-#include "sim/sweep/engine/wide.hpp"
+#include "sim/scenario/cost/wide.hpp"
 
 namespace lockstep {
 
@@ -105,6 +106,7 @@ struct Tally {
   AfterEnd after_end{};
   std::uint64_t unserved = 0;   ///< runs in which a client tried, and never got a lock
   analysis::CaveatEvidence evidence{};  ///< of a sample of the runs
+  CostTally costs{};
 
   void add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions = {},
            const std::vector<FoundNumber>& found = {});

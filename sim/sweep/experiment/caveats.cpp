@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/analysis/load_caveats.hpp"
 #include "sim/analysis/programs.hpp"
 #include "sim/input/problem.hpp"
 #include "sim/input/units.hpp"
@@ -52,6 +53,7 @@ class SweepCaveats {
     const bool is_done = figures().finished != Finished::no;
     if (is_done) {
       add_outages();
+      add_load();
       if (figures().acquisitions == 0 && analysis::uses_lock(scenario()))
         add(CaveatKind::no_grant, "", "no client acquired a lock in any run");
       for (std::size_t fault = 0; fault < scenario().faults.size(); ++fault) add_fault(fault);
@@ -108,6 +110,21 @@ class SweepCaveats {
     add(CaveatKind::outage, "", in_sample(outages)).is_intended =
         analysis::expects_outage(expect_, outages.subjects) || is_expected(Check::stuck_lock) ||
         is_expected(Check::deadlock) || is_expected(Check::never_ran);
+  }
+
+  void add_load() {
+    const std::vector<NumberQuestion>& asked = report_.points[point_].questions;
+    const bool needs_lasting_work = std::any_of(asked.begin(), asked.end(), [this](const NumberQuestion& one) {
+      // The waits of a burst are well defined, and so is its makespan. Those of arrivals at a rate are meant to be
+      // steady.
+      const bool is_of_steady_state =
+          one.cost && !one.bound && one.metric != "makespan" && !scenario().arrivals.empty();
+      return one.metric == "throughput" || is_of_steady_state;
+    });
+    if (figures().costs.load.runs == 0) return;
+    for (Caveat& one : analysis::caveats_of_load(scenario(), expect_, figures().costs.load,
+                                                 length_of_run(scenario(), report_.plan.until), needs_lasting_work))
+      found_.push_back(std::move(one));
   }
 
   void add_fault(std::size_t fault) {

@@ -11,6 +11,7 @@
 #include "sim/sweep/engine/answer.hpp"
 #include "sim/sweep/engine/place_words.hpp"
 #include "sim/sweep/experiment/results.hpp"
+#include "sim/sweep/experiment/series_charts.hpp"
 
 namespace lockstep::experiment {
 namespace {
@@ -55,7 +56,9 @@ class ChartMaker {
         blank_{.title = capitalised(measure.title),
                .subtitle = measure.meaning,
                .unit = measure.unit,
-               .is_harm = measure.is_check} {
+               .is_harm = measure.is_check,
+               .x_scale = measure.x_scale,
+               .y_scale = measure.y_scale} {
     for (std::size_t i = 0; i < report.plan.vary.size(); ++i) {
       ParameterAxis one(report.plan, i);
       if (one.order.size() > 1)
@@ -168,12 +171,13 @@ std::vector<chart::Chart> charts_of(const SweepReport& report, const Measure& me
 }
 
 std::vector<chart::Chart> charts_of(const SweepReport& report, const Measure& measure) {
+  if (!measure.is_summary()) return series_charts_of(report, measure);
   return charts_of(report, measure, [&](std::size_t point) { return cell_of(report, point, measure); });
 }
 
 MeasuredFigure figure_of(const SweepReport& report, std::span<const Measure> measures) {
   constexpr std::size_t charts_max = 64;
-  MeasuredFigure made{{title_of(report), faults_of(report) + ' ' + method_of(report)}, {}};
+  MeasuredFigure made{{title_of(report), workload_of(report) + ' ' + faults_of(report) + ' ' + method_of(report)}, {}};
   std::size_t count = 0;
   std::string doubt;
   for (const Measure& measure : measures)
@@ -188,6 +192,8 @@ MeasuredFigure figure_of(const SweepReport& report, std::span<const Measure> mea
   std::string& footnote = made.figure.footnote;
   if (count > 0 && made.figure.charts.front().form == chart::Form::heat_map) footnote += precision_of(report, measures);
   if (!doubt.empty()) footnote += doubt + " the check was not exercised.";
+  if (std::any_of(made.figure.charts.begin(), made.figure.charts.end(), chart::has_bounds))
+    footnote += " A ring stands at the end of the interval, where the value itself is off the scale (0, or 100 %).";
   for (const std::string& warning : warnings_about_runs(report, measures)) footnote += ' ' + warning;
   if (count > charts_max) footnote += fmt::format(" These are the first {} of {} charts.", charts_max, count);
   if (!report.incomplete.empty()) footnote += ' ' + report.incomplete;

@@ -37,7 +37,8 @@ FaultParts parts_of(FaultSpec fault, const std::string& group) {
   if (!group.empty()) fault.processes = {group};
   if (fault.at) parts[1] = "at " + usual_words(*fault.at);
   if (fault.every) parts[1] = "every " + usual_words(*fault.every);
-  if (fault.rate) parts[1] = format_rate(*fault.rate) + (fault.processes.size() > 1 ? " each" : "");
+  if (fault.rate)
+    parts[1] = format_rate(*fault.rate) + (fault.has_rate_per_process() && fault.processes.size() > 1 ? " each" : "");
   if (fault.probability < 1) parts[2] = "probability " + percent(fault.probability);
   if (fault.lasts) parts[3] = "for " + usual_words(*fault.lasts);
   fault.lasts.reset();

@@ -15,13 +15,46 @@
 namespace lockstep::experiment {
 namespace {
 
-Measure measure_of_question(const NumberQuestion& question, std::size_t index) {
-  std::string title = question.metric;
-  std::replace_if(
-      title.begin(), title.end(), [](char c) { return c == '_' || c == '.'; }, ' ');
-  title += question.text.substr(std::min(question.metric.size(), question.text.size()));
+Measure measure_of_question(const SweepReport& report, std::size_t index) {
+  const NumberQuestion& question = report.points.front().questions[index];
+  const std::string title =
+      title_of_metric(question.metric) + question.text.substr(std::min(question.metric.size(), question.text.size()));
   if (question.bound) return {false, index, question.text, title, "share of runs", MetricUnit::share};
-  return {false, index, question.text, title, "mean over runs", question.unit};
+  for (const PointFigures& figures : report.figures)
+    if (const auto& pooled = index < figures.numbers.size() ? figures.numbers[index].pooled : std::nullopt) {
+      const bool is_mean_of_each =
+          question.cost && question.cost->kind == CostMetric::Kind::wait_percentile && figures.costs.waits.empty();
+      return {false,
+              index,
+              question.text,
+              is_mean_of_each ? "mean of each run's " + title : title,
+              std::string(pooled->method),
+              question.unit};
+    }
+  return {false, index, question.text, title, "", question.unit};
+}
+
+Measure measure_of_series(const FigureSpec& figure, const FigureNeeds& needs) {
+  using Form = FigureSpec::Form;
+  if (figure.form == Form::wait_distribution)
+    return {false,
+            0,
+            figure.shown,
+            "distribution of waits",
+            "share of acquires that waited no longer",
+            MetricUnit::share,
+            figure.form};
+  if (figure.form == Form::grants_per_client)
+    return {false, 0, figure.shown, "grants per client", "mean over runs", MetricUnit::number, figure.form};
+  const CostMetric metric = cost_metric(figure.shown).value_or(CostMetric());
+  return {false,
+          static_cast<std::size_t>(std::find(needs.over_time.begin(), needs.over_time.end(), figure.shown) -
+                                   needs.over_time.begin()),
+          figure.shown + "/time",
+          title_of_metric(figure.shown) + " over time",
+          metric.kind == CostMetric::Kind::throughput ? "mean over runs" : "of the acquires that began then",
+          metric.unit(),
+          figure.form};
 }
 
 bool is_data_check(std::size_t hit) {
@@ -31,24 +64,6 @@ bool is_data_check(std::size_t hit) {
 void add_once(std::vector<Measure>& measures, Measure measure) {
   if (std::none_of(measures.begin(), measures.end(), [&](const auto& each) { return each.name == measure.name; }))
     measures.push_back(std::move(measure));
-}
-
-/// "2.1 to 7.4 %": a unit that both ends have is written once.
-std::string interval_text(const Interval& interval, MetricUnit unit) {
-  std::string low = chart::value_text(interval.low, unit);
-  const std::string high = chart::value_text(interval.high, unit);
-  const std::size_t blank = low.rfind(' ');
-  if (unit != MetricUnit::number && blank != std::string::npos &&
-      (interval.low == 0 || high.ends_with(low.substr(blank))))
-    low.resize(blank);
-  return low + " to " + high;
-}
-
-/// Student's interval does not know that a time is never negative.
-Estimate within_its_range(Estimate mean, const Measure& measure) {
-  if (mean.value >= 0 && !measure.name.starts_with("final.")) mean.interval.low = std::max(mean.interval.low, 0.0);
-  if (measure.unit == MetricUnit::share) mean.interval.high = std::min(mean.interval.high, std::max(1.0, mean.value));
-  return mean;
 }
 
 }  // namespace
@@ -62,8 +77,8 @@ std::vector<Measure> chosen_measures(const SweepReport& report) {
   for (const std::size_t hit : file.checks) add_once(measures, measure_of_check(hit));
   const std::vector<NumberQuestion>& questions = report.points.front().questions;
   for (std::size_t i = 0; i < std::min(questions.size(), file.metrics.size() + report.plan.questions.size()); ++i)
-    add_once(measures, measure_of_question(questions[i], i));
-  if (!file.checks.empty()) return measures;
+    add_once(measures, measure_of_question(report, i));
+  if (!file.checks.empty() || (file.hides_other_checks && !measures.empty())) return measures;
   for (const ExperimentExpectation& expectation : file.expectations)
     if (expectation.bound.empty()) add_once(measures, measure_of_check(expectation.hit));
   const CheckSet about_data = analysis::checks_named("data");
@@ -71,6 +86,23 @@ std::vector<Measure> chosen_measures(const SweepReport& report) {
     if (hit != any_check && !about_data[hit]) add_once(measures, measure_of_check(hit));
   if (measures.empty()) measures.push_back(measure_of_check(static_cast<std::size_t>(Check::mutual_exclusion)));
   return measures;
+}
+
+std::vector<Measure> chosen_figures(const SweepReport& report) {
+  const std::vector<Measure> measures = chosen_measures(report);
+  std::vector<Measure> figures;
+  for (const FigureSpec& figure : experiment_of(report.plan).figures) {
+    const std::optional<std::size_t> hit = hit_named(figure.shown);
+    const auto summary = std::find_if(measures.begin(), measures.end(), [&](const Measure& one) {
+      return one.is_check ? hit == one.index : question_key(one.name) == question_key(figure.shown);
+    });
+    if (figure.form == FigureSpec::Form::summary && summary == measures.end()) continue;  // a journal without it
+    Measure& added = figures.emplace_back(
+        figure.form == FigureSpec::Form::summary ? *summary : measure_of_series(figure, report.points.front().needs));
+    added.x_scale = figure.x_scale;
+    added.y_scale = figure.y_scale;
+  }
+  return figures.empty() ? measures : figures;
 }
 
 std::vector<Measure> all_measures(const SweepReport& report) {
@@ -113,9 +145,14 @@ std::string value_label(const Json& value) {
 }
 
 std::string point_name(const SweepReport& report, std::size_t point) {
+  const std::string &variant = report.points[point].variant, parameters = parameters_name(report, point);
+  return variant + (variant.empty() || parameters.empty() ? "" : ", ") + parameters;
+}
+
+std::string parameters_name(const SweepReport& report, std::size_t point) {
   const SweepPoint& at = report.points[point];
   const std::vector<std::string> titles = titles_of(report.plan);
-  std::string name = at.variant;
+  std::string name;
   for (std::size_t i = 0; i < titles.size(); ++i)
     if (at.has_parameter(i)) name += (name.empty() ? "" : ", ") + titles[i] + ' ' + value_label(at.values[i]);
   return name;
@@ -131,16 +168,25 @@ std::vector<std::string> variant_names(const SweepReport& report) {
 chart::Cell cell_of(const SweepReport& report, std::size_t point, const Measure& measure) {
   const PointFigures& figures = report.figures[point];
   chart::Cell cell{.text = figures.runs == 0 ? "..." : "no value", .point = point};
-  std::string basis, doubt;
+  std::string basis, doubt, no_interval;
   if (measure.is_check) {
     cell.estimate = figures.checks[measure.index].per_run;
     basis = fmt::format("{} of {} runs", figures.checks[measure.index].runs, figures.runs);
     if (cell.estimate) doubt = why_not_exercised(report, point, measure.index);
   } else if (measure.index < figures.numbers.size()) {
     const NumberFigures& number = figures.numbers[measure.index];
-    if (number.mean) cell.estimate = number.share ? *number.share : within_its_range(*number.mean, measure);
-    basis = number.share ? fmt::format("{} of {} runs", number.holds, figures.runs)
-                         : fmt::format("mean of {} runs", number.runs);
+    if (number.share && number.mean) cell.estimate = number.share;
+    basis = fmt::format("{} of {} runs", number.holds, figures.runs);
+    if (!number.share && number.pooled) {
+      cell.estimate = number.pooled->estimate();
+      cell.is_lower_bound = number.pooled->is_lower_bound;
+      const bool is_mean = number.pooled->method.starts_with("mean");
+      basis = is_mean ? fmt::format("mean of {} runs", number.runs) : fmt::format("{} runs together", figures.runs);
+      if (!number.pooled->interval)
+        no_interval = figures.runs == 1                              ? "one run"
+                      : number.pooled->influence.empty() && !is_mean ? "the largest seen"
+                                                                     : "same in all runs";
+    }
   }
   const std::string name = point_name(report, point);
   cell.tooltip = name.empty() ? capitalised(measure.title) : name + ": " + measure.title;
@@ -151,14 +197,18 @@ chart::Cell cell_of(const SweepReport& report, std::size_t point, const Measure&
   cell.is_doubtful = !doubt.empty();
   cell.text = chart::value_text(cell.estimate->value, measure.unit);
   if (measure.is_check && !cell.is_doubtful && ends_too_soon(report, point, measure.index)) {
-    cell.text.insert(0, "\u2265 ");
+    cell.is_lower_bound = true;
     if (const std::uint64_t more = figures.after_end.of(measure.index); more > 0)
       basis += fmt::format("; {} more after their end", more);
   }
-  cell.interval = cell.is_doubtful ? "not exercised" : interval_text(cell.estimate->interval, measure.unit);
-  cell.tooltip += cell.is_doubtful ? fmt::format(" was not exercised: {}.", doubt)
-                                   : fmt::format(" {} ({}; {} interval {}).", cell.text, basis,
-                                                 percent(report.plan.confidence), cell.interval);
+  if (cell.is_lower_bound) cell.text.insert(0, "\u2265 ");
+  cell.interval = cell.is_doubtful       ? "not exercised"
+                  : !no_interval.empty() ? no_interval
+                                         : chart::interval_text(cell.estimate->interval, measure.unit);
+  cell.tooltip += cell.is_doubtful       ? fmt::format(" was not exercised: {}.", doubt)
+                  : !no_interval.empty() ? fmt::format(" {} ({}; {}).", cell.text, basis, no_interval)
+                                         : fmt::format(" {} ({}; {} interval {}).", cell.text, basis,
+                                                       percent(report.plan.confidence), cell.interval);
   return cell;
 }
 

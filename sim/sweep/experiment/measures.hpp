@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/report/chart/chart.hpp"
+#include "sim/sweep/engine/experiment_figures.hpp"
 #include "sim/sweep/engine/figures.hpp"
 
 namespace lockstep::experiment {
@@ -13,6 +14,11 @@ struct Measure {
   std::string title{};            ///< "two holders"
   std::string meaning{};          ///< "share of runs"
   MetricUnit unit = MetricUnit::share;
+  /// Only a summary has a value for each point. Over time, `index` is into FigureNeeds::over_time.
+  FigureSpec::Form form = FigureSpec::Form::summary;
+  AxisScale x_scale = AxisScale::automatic, y_scale = AxisScale::automatic;
+
+  bool is_summary() const { return form == FigureSpec::Form::summary; }
 
   friend bool operator==(const Measure&, const Measure&) = default;
 };
@@ -21,6 +27,8 @@ Measure measure_of_check(std::size_t hit);
 
 /// The file's checks and metrics. Without checks, those that were violated or are expected follow the metrics.
 std::vector<Measure> chosen_measures(const SweepReport& report);
+/// The file's figures, or else the chosen measures.
+std::vector<Measure> chosen_figures(const SweepReport& report);
 /// The chosen ones, and then every other check that some point exercised. For more metrics, add to
 /// SweepPlan::questions.
 std::vector<Measure> all_measures(const SweepReport& report);
@@ -28,7 +36,7 @@ std::vector<Measure> all_measures(const SweepReport& report);
 /// Whether the check's share is only a lower bound, because runs end just before they violate it.
 bool ends_too_soon(const SweepReport& report, std::size_t point, std::size_t hit);
 
-/// Whether the metric is measured at a grant, and so leaves out the clients that never get one.
+/// Whether the metric is a wait, of which an acquire that is refused has none.
 bool counts_only_grants(std::string_view metric);
 
 /// Empty if a run of this point could have violated the check.
@@ -38,6 +46,8 @@ std::string why_not_exercised(const SweepReport& report, std::size_t point, std:
 std::string value_label(const Json& value);
 /// "Redlock, TTL 5s"; empty for the only point of a plain scenario.
 std::string point_name(const SweepReport& report, std::size_t point);
+/// The same without the variant: "TTL 5s".
+std::string parameters_name(const SweepReport& report, std::size_t point);
 /// In the order of the points; one empty name if there are none.
 std::vector<std::string> variant_names(const SweepReport& report);
 

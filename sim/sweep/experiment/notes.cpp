@@ -28,7 +28,8 @@ class Remarks {
   void add(const std::string& sentence, std::size_t point) {
     std::vector<std::size_t>& points = points_[sentence];
     if (points.empty()) order_.push_back(sentence);
-    if (points.empty() || points.back() != point) points.push_back(point);
+    if (const auto at = std::lower_bound(points.begin(), points.end(), point); at == points.end() || *at != point)
+      points.insert(at, point);
   }
 
   void append_to(std::vector<std::string>& sentences, std::size_t most = SIZE_MAX) const {
@@ -126,19 +127,35 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
   std::vector<std::string> warnings;
   for (analysis::Caveat& caveat : caveats_of(report)) warnings.push_back(std::move(caveat.text));
   Remarks remarks(report);
+  bool has_lower_bound = false;
   for (const Measure& measure : measures)
     for (std::size_t i = 0; i < report.points.size(); ++i) {
       const PointFigures& figures = report.figures[i];
-      if (measure.is_check || measure.index >= figures.numbers.size()) continue;
+      const bool is_wait = counts_only_grants(measure.name) || measure.form == FigureSpec::Form::wait_distribution;
+      if (is_wait && figures.refusals > 0) remarks.add("latency leaves out the acquires that were refused.", i);
+      if (is_wait && !measure.is_summary() && 100 * figures.costs.unfinished > figures.costs.measured)
+        remarks.add("over 1 % of the waits were unfinished, and are drawn with their lengths so far.", i);
+      if (measure.is_check || !measure.is_summary() || measure.index >= figures.numbers.size()) continue;
       const NumberFigures& number = figures.numbers[measure.index];
-      if (number.runs > 0 && number.runs < figures.runs && !number.share)
+      if (number.share || !number.pooled) continue;
+      if (number.runs < figures.runs && number.pooled->method.starts_with("mean"))
         remarks.add(measure.title + " leaves out the runs in which it has no value.", i);
-      const bool has_unserved = figures.refusals > 0 || figures.unserved > 0 ||
-                                figures.checks[static_cast<std::size_t>(Check::stuck_lock)].runs > 0;
-      if (counts_only_grants(measure.name) && has_unserved)
+      if (is_wait && figures.costs.questions.empty() && figures.unserved > 0)
         remarks.add("latency leaves out the acquires that never succeeded.", i);
+      has_lower_bound |= number.pooled->is_lower_bound;
     }
+  // Even if it is intended, the reader has to know which figures depend on the length of the runs.
+  if (std::any_of(report.figures.begin(), report.figures.end(),
+                  [](const PointFigures& one) { return one.costs.load.overloaded > 0; })) {
+    const std::vector<std::vector<analysis::Caveat>> caveats = caveats_by_point(report);
+    for (std::size_t i = 0; i < caveats.size(); ++i)
+      for (const analysis::Caveat& caveat : caveats[i])
+        if (caveat.kind == CaveatKind::overloaded && caveat.is_intended) remarks.add(caveat.text + '.', i);
+  }
   remarks.append_to(warnings);
+  if (has_lower_bound)
+    warnings.emplace_back(
+        "\u2265 marks a lower bound: a wait that a run left unfinished counts with its length so far.");
   constexpr std::size_t about_settings_max = 4;
   Remarks about_settings(report);
   for (std::size_t i = 0; i < report.points.size(); ++i) {

@@ -11,6 +11,7 @@
 #include "sim/sweep/engine/answer.hpp"
 #include "sim/sweep/engine/assumptions.hpp"
 #include "sim/sweep/engine/place_words.hpp"
+#include "sim/sweep/experiment/leads.hpp"
 
 namespace lockstep::experiment {
 namespace {
@@ -131,10 +132,14 @@ std::string answer_about(const SweepReport& report, const Measure& measure) {
     else if (report.figures[point].runs > 0)
       untested.push_back(point);
   }
+  Points with_value(cells.size());
+  std::transform(cells.begin(), cells.end(), with_value.begin(), [](const chart::Cell& cell) { return cell.point; });
   std::stable_sort(cells.begin(), cells.end(),
                    [&](const auto& a, const auto& b) { return estimate(a).value < estimate(b).value; });
   std::string text;
-  if (!cells.empty()) {
+  if (!cells.empty() && !measure.is_check && !report.points.front().questions[measure.index].bound) {
+    text = lead_words(report, measure, with_value);
+  } else if (!cells.empty()) {
     // The lowest group has no violation, or ends at a gap between intervals: chance could explain any other split.
     const Estimate least = estimate(cells.front()), most = estimate(cells.back());
     const bool has_zero = measure.is_check && least.value == 0;
@@ -159,12 +164,12 @@ std::string answer_about(const SweepReport& report, const Measure& measure) {
     text += std::string(text.empty() ? "" : "; ") + (measure.is_check ? "not exercised" : "no value");
     if (untested.size() < report.points.size()) text += ' ' + where(report, untested);
   }
-  Points unserved;
+  Points refusing;
   for (std::size_t point = 0; point < report.points.size() && counts_only_grants(measure.name); ++point)
-    if (report.figures[point].unserved > 0) unserved.push_back(point);
-  if (!unserved.empty()) {
-    text += ". That leaves out clients that never got the lock";
-    if (unserved.size() < report.points.size()) text += ' ' + where(report, unserved);
+    if (100 * report.figures[point].refusals > report.figures[point].acquisitions) refusing.push_back(point);
+  if (!refusing.empty()) {
+    text += ". That leaves out acquires that were refused";
+    if (refusing.size() < report.points.size()) text += ' ' + where(report, refusing);
   }
   return fmt::format("{}: {}.", capitalised(measure.title), text.empty() ? "no run yet" : text);
 }

@@ -12,6 +12,9 @@ std::string title_of(const SweepReport& report);
 
 /// "200 runs of 2 minutes for each variant, with the same seeds. Intervals have 95 % confidence."
 std::string method_of(const SweepReport& report);
+/// "Workload: 8 clients, in a loop, think 300 ms on average, hold 50 ms."
+std::string workload_of(const SweepReport& report);
+std::string workload_of(const Scenario& scenario);
 /// "Faults: pause each worker (2/min, varied length)."
 std::string faults_of(const SweepReport& report);
 
@@ -19,7 +22,7 @@ std::string faults_of(const SweepReport& report);
 /// empty.
 std::string precision_of(const SweepReport& report, std::span<const Measure> measures);
 
-/// "Two holders: in no run with SETNX; 21 to 23 % of runs with Redlock and Fenced."
+/// "Two holders: in no run with SETNX; 21 to 23 % of runs with Redlock and Fenced." Needs: a summary.
 std::string answer_about(const SweepReport& report, const Measure& measure);
 
 /// "with Redlock", "with TTL 20s and above", "at 7 of 25 points, such as ...". Empty for the only point.

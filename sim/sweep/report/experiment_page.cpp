@@ -12,6 +12,7 @@
 #include "sim/sweep/engine/chart_text.hpp"
 #include "sim/sweep/engine/place_words.hpp"
 #include "sim/sweep/experiment/charts.hpp"
+#include "sim/sweep/experiment/leads.hpp"
 #include "sim/sweep/experiment/results.hpp"
 #include "sim/sweep/report/html_page.hpp"
 
@@ -51,6 +52,29 @@ ResultTable table_by_point(const SweepReport& report, const std::vector<Measure>
     std::vector<std::string>& row = table.rows.emplace_back(row_names(report.points[i], report.plan.vary.size()));
     for (const Measure& measure : measures)
       row.push_back(cell_text(experiment::cell_of(report, i, measure), has_intervals));
+  }
+  return table;
+}
+
+/// Of each metric from the baseline's. Without rows if there is nothing to compare.
+ResultTable table_of_differences(const SweepReport& report, const std::vector<Measure>& measures) {
+  ResultTable table{.titles = titles_of(report.plan)};
+  table.titles.insert(table.titles.begin(), "variant");
+  table.words = table.titles.size();
+  std::vector<Measure> metrics = measures;
+  std::erase_if(metrics,
+                [&](const Measure& one) { return one.is_check || report.points.front().questions[one.index].bound; });
+  for (const Measure& metric : metrics) table.titles.push_back(metric.title);
+  const std::vector<std::optional<std::size_t>> baselines = experiment::baseline_points(report);
+  for (std::size_t i = 0; i < report.points.size() && !metrics.empty(); ++i) {
+    const std::optional<std::size_t> baseline = baselines[i];
+    if (!baseline) continue;
+    table.caption = fmt::format("Paired differences from {}:", report.points[*baseline].variant);
+    std::vector<std::string>& row = table.rows.emplace_back(row_names(report.points[i], report.plan.vary.size()));
+    for (const Measure& metric : metrics) {
+      const std::optional<Pooled> difference = experiment::difference_between(report, i, *baseline, metric.index);
+      row.push_back(difference ? experiment::difference_text(*difference, metric.unit) : "no value");
+    }
   }
   return table;
 }
@@ -154,7 +178,15 @@ std::string experiment_page(const Console& console, const SweepReport& report) {
   print_table(is_pivoted ? pivoted_table(report, measures) : table_by_point(report, measures, !console.is_brief),
               page_width_of(console), page);
   page.raw("");
+  if (const ResultTable differences = table_of_differences(report, measures);
+      !differences.rows.empty() && (!console.is_brief || report.plan.experiment.contains("baseline"))) {
+    print_table(differences, page_width_of(console), page);
+    page.raw("");
+  }
+  const bool has_costs = std::any_of(report.points.front().questions.begin(), report.points.front().questions.end(),
+                                     [](const NumberQuestion& one) { return one.cost && !one.bound; });
   page.paragraph(
+      (has_costs && report.settings_are_known ? experiment::workload_of(report) + ' ' : "") +
       experiment::method_of(report) +
       (console.is_brief ? experiment::precision_of(report, measures) + " --details shows each interval." : ""));
   for (const std::string& note : experiment::notes_of(report, measures)) page.hanging("- ", note);
@@ -186,10 +218,12 @@ std::string experiment_html(const SweepReport& report, const std::vector<std::st
   html += paragraph(report.incomplete);
   for (std::size_t i = 1; i < measures.size(); ++i) html += paragraph(experiment::answer_about(report, measures[i]));
   html += paragraph(experiment::summary_of(judged));
-  chart::Figure figure = experiment::figure_of(report, measures).figure;
+  chart::Figure figure = experiment::figure_of(report, experiment::chosen_figures(report)).figure;
   figure.heading.clear();
   html += scrolling(chart::inline_svg(figure, links));
   html += escaped_table("Brackets show confidence intervals", table_by_point(report, measures, true));
+  if (const ResultTable differences = table_of_differences(report, measures); !differences.rows.empty())
+    html += escaped_table(differences.caption, differences);
   for (const std::string& note : experiment::notes_of(report, measures)) html += paragraph(note);
 
   ResultTable expectations{.titles = {"result", "expectation", "found"}, .words = 3};

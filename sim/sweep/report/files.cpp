@@ -8,6 +8,8 @@
 #include "sim/sweep/experiment/caveats.hpp"
 #include "sim/sweep/experiment/results.hpp"
 #include "sim/report/exports/markup.hpp"
+#include "sim/sweep/experiment/leads.hpp"
+#include "sim/sweep/report/rows_csv.hpp"
 #include "sim/sweep/report/table.hpp"
 #include "sim/sweep/engine/answer.hpp"
 #include "sim/sweep/engine/seeds.hpp"
@@ -38,10 +40,10 @@ Json json_estimate(const std::optional<Estimate>& estimate) {
           {"high", rounded(estimate->interval.high)}};
 }
 
-/// A name that a spreadsheet would compute gets the apostrophe that marks text.
-std::string csv_name(const std::string& name) {
-  const std::size_t first = name.find_first_not_of(" \t\r\n");
-  return csv_field(first != std::string::npos && name.find_first_of("=+-@") == first ? "'" + name : name);
+Json json_of_pooled(const std::optional<Pooled>& pooled) {
+  if (!pooled) return nullptr;
+  const auto end = [&pooled](double value) { return pooled->interval ? Json(rounded(value)) : Json(); };
+  return {{"value", rounded(pooled->value)}, {"low", end(pooled->estimate().interval.low)}, {"high", end(pooled->estimate().interval.high)}};
 }
 
 void add_experiment(const SweepReport& report, std::size_t point, const std::vector<experiment::Judged>& judged, Json& line) {
@@ -61,22 +63,23 @@ void add_experiment(const SweepReport& report, std::size_t point, const std::vec
 }  // namespace
 
 std::string sweep_csv(const SweepReport& report) {
-  std::string text = report.plan.is_experiment() ? "scenario,point,variant" : "scenario,point";
-  for (const Variation& variation : report.plan.vary) text += fmt::format(",{}", csv_field(variation.pointer));
+  std::string text = csv_point_titles(report);
   text +=
       ",runs,finished,decision,check,hits,violations,p,p_low,p_high,interval,confidence,per_grant,per_grant_low,"
       "per_grant_high,per_hour,per_hour_low,per_hour_high,grants,refusals,grants_per_s,wait_mean_ns,wait_p50_ns,"
       "wait_p90_ns,wait_p99_ns,wait_max_ns,obtainable,fairness,messages,requests,timeouts,messages_per_grant,in_vain,"
       "busiest_server,first_seed,digest,mean,mean_low,mean_high";
-  text += report.plan.is_experiment() ? ",exercised\n" : "\n";
+  // Only with metrics, so that the files of other sweeps stay as they were.
+  const bool has_metrics = std::any_of(report.points.front().questions.begin(), report.points.front().questions.end(),
+                                       [](const NumberQuestion& one) { return one.cost && !one.bound; });
+  text += fmt::format("{}{}\n", report.plan.is_experiment() ? ",exercised" : "", has_metrics ? ",pooled,pooled_low,pooled_high,lower_bound" : "");
+  const auto pooled_cells = [has_metrics](const std::optional<Pooled>& pooled) -> std::string {
+    if (!has_metrics || !pooled) return has_metrics ? ",,,,\n" : "\n";
+    return fmt::format(",{},{}\n", pooled->interval ? csv_estimate(pooled->estimate()) : number(pooled->value) + ",,", pooled->is_lower_bound);
+  };
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     const PointFigures& point = report.figures[i];
-    std::string front = csv_name(report.points[i].scenario.name) + fmt::format(",{}", i + 1);
-    if (report.plan.is_experiment()) front += ',' + csv_name(report.points[i].variant);
-    for (std::size_t v = 0; v < report.points[i].values.size(); ++v) {
-      const Json& value = report.points[i].values[v];
-      front += ',' + (!report.points[i].has_parameter(v) ? "" : number_of(value) ? label_of(value) : csv_name(label_of(value)));
-    }
+    std::string front = csv_point(report, i);
     front += fmt::format(",{},{},{}", point.runs, name_of(point.finished),
                          report.plan.rules.claim ? name_of(point.decision) : "");
     std::string back = fmt::format(",{},{},{},{}", point.acquisitions, point.refusals, csv_number(point.throughput),
@@ -96,14 +99,16 @@ std::string sweep_csv(const SweepReport& report) {
       if (!figures.examples.empty())
         text += fmt::format("{}", replication_seed(report.points[i].scenario.seed, figures.examples.front()));
       text += fmt::format(",{},,,", to_hex(point.digest));
-      text += report.plan.is_experiment() ? fmt::format(",{}\n", experiment::why_not_exercised(report, i, check).empty()) : "\n";
+      text += report.plan.is_experiment() ? fmt::format(",{}", experiment::why_not_exercised(report, i, check).empty()) : "";
+      text += pooled_cells(std::nullopt);
     }
     for (std::size_t q = 0; q < point.numbers.size(); ++q) {
       const NumberFigures& found = point.numbers[q];
       text += front + fmt::format(",{},{},,", csv_field(report.points[i].questions[q].text), found.holds) +
               csv_estimate(found.share) +
               fmt::format(",{},{},,,,,,", interval_name(report.plan), number(report.plan.confidence)) + back +
-              fmt::format(",,{},", to_hex(point.digest)) + csv_estimate(found.mean) + (report.plan.is_experiment() ? ",\n" : "\n");
+              fmt::format(",,{},", to_hex(point.digest)) + csv_estimate(found.mean) + (report.plan.is_experiment() ? "," : "") +
+              pooled_cells(found.share ? std::nullopt : found.pooled);
     }
   }
   return text;
@@ -115,6 +120,7 @@ std::string sweep_jsonl(const SweepReport& report) {
   for (const analysis::Caveat& one : experiment::caveats_of(report)) caveats.push_back(one.text);
   const std::vector<std::vector<analysis::Caveat>> by_point = experiment::caveats_by_point(report);
   const std::vector<experiment::Judged> judged = experiment::judge(report);
+  const std::vector<std::optional<std::size_t>> baselines = experiment::baseline_points(report);
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     const SweepPoint& at = report.points[i];
     const PointFigures& point = report.figures[i];
@@ -148,6 +154,10 @@ std::string sweep_jsonl(const SweepReport& report) {
                            {"holds", found.holds},
                            {"share", json_estimate(found.share)},
                            {"mean", json_estimate(found.mean)}});
+      if (question.bound) continue;
+      Json& estimate = estimates.back();
+      estimate["pooled"] = json_of_pooled(found.pooled);
+      if (found.pooled) estimate["pooled"]["lower_bound"] = found.pooled->is_lower_bound;
     }
     Json servers = Json::array();
     for (const double share : point.utilisation) servers.push_back(rounded(share));
@@ -186,6 +196,11 @@ std::string sweep_jsonl(const SweepReport& report) {
     line["digest"] = to_hex(point.digest);
     if (report.plan.is_experiment()) add_experiment(report, i, judged, line);
     if (report.plan.is_experiment()) line["caveats"] = caveats;
+    if (const std::optional<std::size_t> baseline = baselines[i]; baseline && !point.numbers.empty()) {
+      line["baseline"] = report.points[*baseline].variant;
+      for (std::size_t q = 0; q < point.numbers.size(); ++q)
+        if (!at.questions[q].bound) line["differences"][at.questions[q].text] = json_of_pooled(experiment::difference_between(report, i, *baseline, q));
+    }
     line["all_caveats"] = json_of_caveats(by_point[i]);
     if (!report.provenance.empty()) line["provenance"] = report.provenance;
     text += compact_text(line) + "\n";

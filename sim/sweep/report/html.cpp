@@ -187,7 +187,7 @@ class SweepHtml {
         Row row = values_of(i);
         row.push_back(escaped(questions[q].text));
         row.push_back(number.share ? percent(*number.share) : "");
-        row.push_back(number.mean ? mean_words(*number.mean, questions[q].unit) : "-");
+        row.push_back(number.words(questions[q].unit));
         rows.push_back(std::move(row));
       }
     html_ += "<section>\n<h2>Estimates</h2>\n" + folded(html_table("", names, rows, words)) + "</section>\n";

@@ -104,9 +104,9 @@ void write_questions(TextPage& page, const SweepReport& report) {
     if (i >= point.numbers.size()) return {"-", "-"};
     const NumberFigures& number = point.numbers[i];
     return {number.share ? percent(*number.share) : "",
-            number.mean ? mean_words(*number.mean, questions[i].unit) : "-"};
+            number.words(questions[i].unit)};
   };
-  const Cells titles = {"true in", "mean"};
+  const Cells titles = {"true in", "estimate"};
   if (report.points.size() == 1) {
     std::vector<Cells> rows;
     for (std::size_t i = 0; i < questions.size(); ++i) {

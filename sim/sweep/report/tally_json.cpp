@@ -1,6 +1,7 @@
 // A tally as JSON and back: what a journal keeps and what ranks send each other.
 #include "sim/sweep/engine/plan.hpp"
 #include "sim/sweep/engine/tally.hpp"
+#include "sim/sweep/report/cost_json.hpp"
 #include "sim/sweep/report/evidence_json.hpp"
 
 namespace lockstep {
@@ -126,7 +127,8 @@ Json json_of(const Tally& tally) {
           {"longer_ns", tally.after_end.length_ns},
           {"unfinished", tally.after_end.unfinished},
           {"unserved", tally.unserved},
-          {"evidence", json_of_evidence(tally.evidence)}};
+          {"evidence", json_of_evidence(tally.evidence)},
+          {"costs", json_of_costs(tally.costs)}};
 }
 
 std::optional<Tally> tally_from(const Json& json) {
@@ -193,6 +195,7 @@ std::optional<Tally> tally_from(const Json& json) {
   }
   if (json.contains("unserved")) fields.read("unserved", tally.unserved);
   if (json.contains("evidence") && !read_evidence(json.at("evidence"), tally.evidence)) return std::nullopt;
+  if (json.contains("costs") && !read_costs(json.at("costs"), tally.costs)) return std::nullopt;
   if (!fields.good()) return std::nullopt;
   return tally;
 }

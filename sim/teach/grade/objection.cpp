@@ -76,7 +76,7 @@ std::string missing_grant(const Run& run) {
 std::string missed_number(const Exercise& exercise, const Scenario& scenario, const Run& run) {
   const Metrics metrics(run, scenario);
   for (const NumberExpectation& bound : exercise.goal.numbers) {
-    const auto [found, is_met, counts_unfinished] = analysis::judge_bound(bound, metrics, run);
+    const auto [found, is_met, counts_unfinished] = analysis::judge_bound(bound, metrics);
     if (is_met) continue;
     return fmt::format("{} should be {}, but {}", plain_metric(bound.metric), plain_bound(bound, scenario),
                        found ? "is " + words_of_metric(scenario, bound.metric, *found) : "the run has none");

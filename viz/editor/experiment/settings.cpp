@@ -139,6 +139,22 @@ std::vector<Json> valid_values(Json scenario, const std::string& file, const std
   return values;
 }
 
+std::vector<Json> listed_figures(const Json& scenario) {
+  const Json figures = scenario.value(Json::json_pointer("/experiment/figures"), Json::array());
+  return figures.is_array() ? std::vector<Json>(figures.begin(), figures.end()) : std::vector<Json>(1, figures);
+}
+
+std::string name_of_figure(const Json& figure) {
+  return figure.is_object() ? label_of(figure.value("show", Json())) + (figure.contains("over") ? "/time" : "")
+                            : label_of(figure);
+}
+
+std::vector<std::string> figure_names(const Json& scenario) {
+  std::vector<std::string> names;
+  for (const Json& figure : listed_figures(scenario)) names.push_back(name_of_figure(figure));
+  return names;
+}
+
 std::vector<Json> listed_values(const Json& parameter) {
   const std::string list = label_of(parameter);
   return parse_values(parameter.is_array() ? list.substr(1, list.size() - 2) : list).values;

@@ -27,6 +27,12 @@ std::vector<Json> values_along(const Parameter& slider);
 std::vector<Json> valid_values(Json scenario, const std::string& file, const std::string& pointer,
                                std::vector<Json> values);
 
+/// Of the scenario's experiment, as the file has them.
+std::vector<Json> listed_figures(const Json& scenario);
+/// As Measure::name: "throughput/time".
+std::string name_of_figure(const Json& figure);
+std::vector<std::string> figure_names(const Json& scenario);
+
 /// Of a parameter as a file has it: a list, or a text such as "1s..9s/2s".
 std::vector<Json> listed_values(const Json& parameter);
 /// Sorts numbers, durations and rates, and keeps the first of those that mean the same.

@@ -1,12 +1,17 @@
 #include "sim/services/redis/cluster/slot_table.hpp"
 
+#include "sim/services/redis/cluster/slots.hpp"
 #include "sim/services/redis/errors.hpp"
 
 namespace lockstep::redis {
 
 void SlotTable::started(RoutedRequests&) { owners_ = options_.owners; }
 
-NodeId& SlotTable::owner_of(const Request& request) { return owners_.at(options_.slots.at(request.resource.value)); }
+NodeId& SlotTable::owner_of(const Request& request) {
+  if (request.resource.value >= options_.slots.size() && options_.names != nullptr)
+    return owners_.at(slot_of(options_.names->name_of(request.resource)));
+  return owners_.at(options_.slots.at(request.resource.value));
+}
 
 NodeId SlotTable::route(NodeId, const Request& request) { return owner_of(request); }
 

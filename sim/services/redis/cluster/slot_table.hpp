@@ -10,6 +10,7 @@
 
 #include "sim/kernel/choices.hpp"
 #include "sim/model/router.hpp"
+#include "sim/trace/trace.hpp"
 
 namespace lockstep::redis {
 
@@ -18,6 +19,7 @@ struct SlotTableOptions {
   std::vector<NodeId> owners;        ///< by slot, at the start
   std::vector<std::uint16_t> slots;  ///< by resource: its slot
   unsigned redirections = 16;        ///< followed for one request
+  const Trace* names = nullptr;      ///< for resources beyond `slots`, which are declared during the run
 };
 
 class SlotTable : public Router {

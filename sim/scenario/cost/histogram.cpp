@@ -1,4 +1,4 @@
-#include "sim/sweep/engine/histogram.hpp"
+#include "sim/scenario/cost/histogram.hpp"
 
 #include <algorithm>
 #include <bit>

@@ -1,4 +1,4 @@
-#include "sim/sweep/engine/wide.hpp"
+#include "sim/scenario/cost/wide.hpp"
 
 #include <algorithm>
 

@@ -1,0 +1,46 @@
+#include "sim/scenario/cost/load.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/scenario/format/workload.hpp"
+
+namespace lockstep::cost {
+namespace {
+
+/// The queue of an overloaded lock grows with the number of arrivals. That of a lock at exactly full load grows with
+/// their square root, and any other stops growing.
+bool keeps_growing(const Costs& costs) {
+  constexpr double fewest = 10;
+  return static_cast<double>(costs.waiting_at_end) >
+             std::max(fewest, 1.5 * std::sqrt(static_cast<double>(costs.acquires))) &&
+         costs.waiting_at_end > 2 * costs.waiting_at_quarter;
+}
+
+}  // namespace
+
+void Load::add(const Costs& costs, const Run& run, const Scenario& scenario) {
+  const Duration active = costs.locks.last_activity.since_zero();
+  const bool has_ended = costs.acquires > 0 && active < costs.length - costs.length / 10;
+  merge({.runs = 1,
+         .overloaded = has_steady_arrivals(scenario) && keeps_growing(costs) ? 1U : 0U,
+         .ended_early = has_ended ? 1U : 0U,
+         .acquires = costs.acquires,
+         .queued = costs.queued,
+         .waiting_at_end = costs.waiting_at_end,
+         .active_ms = has_ended ? static_cast<std::uint64_t>(active / 1ms) : 0,
+         .late_overlaps = run.late_overlaps() > 0 ? 1U : 0U});
+}
+
+void Load::merge(const Load& other) {
+  runs += other.runs;
+  overloaded += other.overloaded;
+  ended_early += other.ended_early;
+  acquires += other.acquires;
+  queued += other.queued;
+  waiting_at_end += other.waiting_at_end;
+  active_ms += other.active_ms;
+  late_overlaps += other.late_overlaps;
+}
+
+}  // namespace lockstep::cost

@@ -1,0 +1,21 @@
+// Whether a workload was what its costs suppose: one that the lock keeps up with, and that lasts to the end.
+#pragma once
+
+#include "sim/scenario/cost/costs.hpp"
+
+namespace lockstep::cost {
+
+/// Of one run, or the sum of several.
+struct Load {
+  std::uint64_t runs = 0;
+  std::uint64_t overloaded = 0, ended_early = 0;  ///< runs
+  std::uint64_t acquires = 0, queued = 0, waiting_at_end = 0;
+  std::uint64_t active_ms = 0;      ///< until the last activity of the runs that ended early
+  std::uint64_t late_overlaps = 0;  ///< runs with two holders after the end of the trace
+
+  void add(const Costs& costs, const Run& run, const Scenario& scenario);
+  void merge(const Load& other);
+  friend bool operator==(const Load&, const Load&) = default;
+};
+
+}  // namespace lockstep::cost

@@ -1,0 +1,202 @@
+#include "sim/sweep/engine/pooled.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lockstep {
+namespace {
+
+constexpr std::string_view mean_over_runs = "mean over runs";
+
+double signed_double(Wide sum) { return (sum >> 127) != 0 ? -to_double(-sum) : to_double(sum); }
+
+std::size_t groups_in(std::uint64_t runs) {
+  return static_cast<std::size_t>(std::min<std::uint64_t>(runs, run_groups));
+}
+
+/// Needs: at least two.
+double standard_error(const std::vector<double>& influence) {
+  double squares = 0;
+  for (const double one : influence) squares += one * one;
+  const auto groups = static_cast<double>(influence.size());
+  return std::sqrt(squares * groups / (groups - 1));
+}
+
+double half_width(const std::vector<double>& influence, double confidence) {
+  return student_quantile(static_cast<double>(influence.size() - 1), confidence) * standard_error(influence);
+}
+
+/// The quotient of the sums, linearised as in Cochran's "Sampling Techniques" (1977), 6.3. Needs: the divisor is not 0.
+Pooled quotient_of_groups(std::span<const cost::Quotient> groups, double unit) {
+  Wide part = 0, whole = 0;
+  for (const cost::Quotient& group : groups) {
+    part += group.part;
+    whole += group.whole;
+  }
+  const double quotient = signed_double(part) / to_double(whole);
+  Pooled pooled{.value = quotient * unit};
+  for (const cost::Quotient& group : groups) {
+    // Exactly 0 where the group agrees with the whole, which rounding would hide.
+    const bool agrees = group.part * whole == part * group.whole;
+    pooled.influence.push_back(
+        agrees ? 0 : (signed_double(group.part) - quotient * to_double(group.whole)) / to_double(whole) * unit);
+  }
+  return pooled;
+}
+
+/// Clopper and Pearson's interval for as many independent trials as would give this variance (Korn and Graubard, 1998).
+/// If nothing or all failed, the variance says nothing, and only the runs are known to be independent.
+Interval interval_of_share(const Pooled& share, double trials, std::uint64_t runs, double confidence) {
+  const double spread = share.value * (1 - share.value);
+  if (spread <= 0 || share.influence.size() < 2)
+    return share_interval(share.value, static_cast<double>(runs), confidence);
+  const double error = half_width(share.influence, confidence) / student_quantile(1e9, confidence);
+  return share_interval(share.value, error > 0 ? std::clamp(spread / (error * error), 1.0, trials) : trials,
+                        confidence);
+}
+
+Pooled share_up_to(const std::vector<cost::SparseHistogram>& waits, std::size_t bucket, std::uint64_t runs) {
+  std::vector<cost::Quotient> groups(groups_in(runs));
+  for (std::size_t i = 0; i < groups.size(); ++i) groups[i] = {waits[i].count_up_to(bucket), waits[i].count()};
+  return quotient_of_groups(groups, 1);
+}
+
+/// Woodruff's interval (1952): that of the share of waits up to the percentile, read back through their distribution.
+std::optional<Pooled> percentile_of(std::int64_t rank, const CostTally& tally, std::uint64_t runs, double confidence) {
+  cost::SparseHistogram all;
+  for (const cost::SparseHistogram& group : tally.waits) all.merge(group);
+  const std::uint64_t count = all.count();
+  if (count == 0) return std::nullopt;
+  const std::uint64_t place = cost::nearest_rank(rank, count);
+  Pooled pooled{.value = static_cast<double>(all.value_at(place)), .method = "of all acquires"};
+  if (rank < CostMetric::all && runs > 1) {
+    Pooled share = share_up_to(tally.waits, all.bucket_at(place), runs);
+    share.value = static_cast<double>(rank) / CostMetric::all;
+    const Interval shares = interval_of_share(share, static_cast<double>(count), runs, confidence);
+    const auto at = [&](double part) {
+      return static_cast<double>(
+          all.value_at(static_cast<std::uint64_t>(std::ceil(part * static_cast<double>(count)))));
+    };
+    pooled.resolution = pooled.value * Histogram::relative_error;
+    pooled.interval = {at(shares.low) * (1 - Histogram::relative_error),
+                       at(shares.high) * (1 + Histogram::relative_error)};
+    // Scaled so that they give the interval's width, which saves an estimate of the density.
+    const double half = half_width(share.influence, confidence);
+    for (const double one : share.influence)
+      pooled.influence.push_back(half > 0 ? -one / half * pooled.interval->width() / 2 : 0);
+    if (half == 0) pooled.resolution = pooled.interval->width() / 2;
+  }
+  // If each unfinished wait turned out longer than all others, would that move it out of its interval?
+  const std::uint64_t granted = tally.granted.count();
+  pooled.is_lower_bound = granted < count && (place > granted || static_cast<double>(tally.granted.value_at(place)) >
+                                                                     pooled.estimate().interval.high);
+  return pooled;
+}
+
+/// Student's interval has no width if all runs agree, and too little if few differ.
+Interval interval_of_count(Interval student, double sum, std::uint64_t runs, double confidence) {
+  const auto count = static_cast<double>(runs);
+  if (sum >= 0 && sum < count) {
+    const Interval poisson = rate_interval(sum, count, 1, confidence);
+    return {std::clamp(student.low, 0.0, poisson.low), std::max(student.high, poisson.high)};
+  }
+  if (student.width() > 0) return student;
+  const double unseen = clopper_pearson(0, runs, confidence).high;  // so many runs might differ by one
+  return {student.low - unseen, student.high + unseen};
+}
+
+Pooled mean_of_runs(const NumberQuestion& question, const NumberTally& number, double confidence) {
+  const auto count = static_cast<double>(number.runs);
+  const double sum = to_double(number.above) - to_double(number.below);
+  const double unit = question.unit == MetricUnit::duration ? 1000 : 1 / units_per_one(question.unit);
+  Pooled pooled{.value = sum / count * unit, .method = mean_over_runs};
+  if (number.runs < 2) return pooled;
+  const Wide size = number.above > number.below ? number.above - number.below : number.below - number.above;
+  const bool all_agree = number.squares * number.runs == size * size;
+  Interval interval =
+      all_agree ? Interval{sum / count, sum / count} : mean_interval(count, sum, to_double(number.squares), confidence);
+  if (question.unit == MetricUnit::number)
+    interval = interval_of_count(interval, sum, number.runs, confidence);
+  else if (all_agree)
+    return pooled;
+  if (number.below == 0) interval.low = std::max(interval.low, 0.0);
+  if (question.unit == MetricUnit::share || question.metric == "fairness")
+    interval.high = std::min(interval.high, 1 / unit);
+  pooled.interval = {interval.low * unit, interval.high * unit};
+  return pooled;
+}
+
+bool is_maximum(std::string_view metric) {
+  return metric == "longest_outage" || metric == "holders_max" || metric.starts_with("longest.");
+}
+
+}  // namespace
+
+std::optional<Pooled> pooled_of(const NumberQuestion& question, std::size_t index, const Tally& tally,
+                                double confidence) {
+  using Kind = CostMetric::Kind;
+  const NumberTally& number = tally.numbers[index];
+  if (index >= tally.costs.questions.size())
+    return number.runs > 0 ? std::optional(mean_of_runs(question, number, confidence)) : std::nullopt;
+  const Kind kind = question.cost.value_or(CostMetric{Kind::throughput}).kind;
+  if (question.cost && kind == Kind::wait_percentile)
+    return percentile_of(question.cost->rank, tally.costs, tally.runs, confidence);
+
+  const QuestionSums& sums = tally.costs.questions[index];
+  const auto groups = std::span(sums.groups).first(groups_in(tally.runs));
+  double whole = 0;
+  for (const cost::Quotient& group : groups) whole += to_double(group.whole);
+  if (whole == 0) return std::nullopt;
+  Pooled pooled;
+  if (is_maximum(question.metric)) {
+    pooled = {.value = static_cast<double>(sums.largest), .method = "of all runs"};
+  } else if (kind == Kind::served) {
+    pooled = quotient_of_groups(groups, 1);
+    pooled.method = "share of all acquires";
+    if (tally.runs > 1) pooled.interval = interval_of_share(pooled, whole, tally.runs, confidence);
+  } else if (kind == Kind::mean_wait || kind == Kind::messages_per_grant) {
+    pooled = quotient_of_groups(groups, 1);
+    pooled.method = kind == Kind::mean_wait ? "of all acquires" : "of all runs together";
+    // On the scale of logarithms, since a few long waits skew the error.
+    if (const double half = tally.runs > 1 ? half_width(pooled.influence, confidence) : 0; half > 0)
+      pooled.interval = {pooled.value * std::exp(-half / pooled.value),
+                         pooled.value * std::exp(std::min(half / pooled.value, 5.0))};
+  } else {
+    const Pooled exact = quotient_of_groups(groups, 1 / units_per_one(question.unit));
+    pooled = mean_of_runs(question, number, confidence);
+    pooled.value = exact.value;
+    pooled.influence = exact.influence;
+  }
+  pooled.is_lower_bound = sums.lower_bounds > 0;
+  return pooled;
+}
+
+Pooled paired_difference(const Pooled& one, const Pooled& other, double confidence) {
+  Pooled difference{.value = one.value - other.value, .influence = one.influence};
+  if (one.influence.size() < 2 || other.influence.size() < 2) return difference;
+  difference.influence.resize(std::max(one.influence.size(), other.influence.size()));
+  for (std::size_t i = 0; i < other.influence.size(); ++i) difference.influence[i] -= other.influence[i];
+  const double half = half_width(difference.influence, confidence) + std::hypot(one.resolution, other.resolution);
+  difference.interval = {difference.value - half, difference.value + half};
+  return difference;
+}
+
+std::optional<Estimate> estimate_of_sums(const QuotientSums& sums, std::uint64_t runs, double unit, double confidence) {
+  if (sums.whole == 0) return std::nullopt;
+  const double whole = to_double(sums.whole), quotient = to_double(sums.part) / whole,
+               count = static_cast<double>(runs);
+  const double squares = to_double(sums.part_squared) - 2 * quotient * to_double(sums.product) +
+                         quotient * quotient * to_double(sums.whole_squared);
+  const double half = runs < 2 ? 0
+                               : student_quantile(count - 1, confidence) *
+                                     std::sqrt(std::max(squares, 0.0) * count / (count - 1)) / whole;
+  return Estimate{quotient * unit, {std::max(quotient - half, 0.0) * unit, (quotient + half) * unit}};
+}
+
+Estimate share_of_waits(const CostTally& tally, std::size_t bucket, std::uint64_t runs, double confidence) {
+  const Pooled share = share_up_to(tally.waits, bucket, runs);
+  if (runs < 2 || share.value == 0 || share.value == 1) return share.estimate();
+  return {share.value, interval_of_share(share, static_cast<double>(tally.measured), runs, confidence)};
+}
+
+}  // namespace lockstep

@@ -1,0 +1,104 @@
+// What an experiment says and draws of its costs.
+#include <catch2/catch_approx.hpp>
+#include <catch2/matchers/catch_matchers_string.hpp>
+
+#include "sim/sweep/experiment/charts.hpp"
+#include "sim/sweep/experiment/leads.hpp"
+#include "tests/sweep/cost_support.hpp"
+
+namespace lockstep::testing {
+namespace {
+
+using Catch::Approx;
+using Catch::Matchers::ContainsSubstring;
+using Kinds = std::set<std::string>;
+
+constexpr std::string_view two_distances = R"({
+  "duration": "20s", "nodes": {"service": "sql"}, "algorithm": "sql-advisory",
+  "populations": {"c": {"count": 1, "lock": "L", "think": {"exponential": "200ms"}, "hold": {"exponential": "100ms"}}},
+  "experiment": {"runs": 30, "variants": {"far": {"/network/one_way_delay": "3ms"}, "near": {}}, "metrics": ["throughput"]}})";
+
+TEST_CASE("costs: a paired difference tells variants apart whose own intervals overlap") {
+  const CostSweep swept(two_distances);
+  REQUIRE(swept.metric(0, 0).estimate().interval.high > swept.metric(0, 1).estimate().interval.low);
+  CHECK_THAT(swept.answer(), ContainsSubstring("near leads") && ContainsSubstring("more than far"));
+  CHECK(experiment::baseline_points(swept.report) == std::vector<std::optional<std::size_t>>{std::nullopt, 0});
+
+  const CostSweep alike(two_distances,
+                        {R"(/experiment/variants/far={"/populations/c/think": "200ms"})", "/experiment/baseline=near"});
+  CHECK_THAT(alike.answer(), ContainsSubstring("may be chance") && !ContainsSubstring("leads"));
+  CHECK(experiment::baseline_points(alike.report) == std::vector<std::optional<std::size_t>>{1, std::nullopt});
+}
+
+TEST_CASE("costs: a queue that keeps growing is overloaded, and arrivals that ran out are a caveat") {
+  const std::string short_runs = "/duration=2min";
+  CHECK(CostSweep(single_server_queue, {short_runs}).caveats().empty());
+  CHECK(CostSweep(single_server_queue, {short_runs, "/populations/r/rate=12.5/s"}).caveats().contains("overloaded"));
+  const std::string finite = "/populations/r/max_clients=null";
+  CHECK(CostSweep(single_server_queue, {short_runs, finite, "/populations/r/count=400"}).caveats() ==
+        Kinds{"workload_ended"});
+  CHECK(CostSweep(single_server_queue, {short_runs, finite, "/populations/r/count=1200"}).caveats().empty());
+}
+
+TEST_CASE("costs: a figure over time has the outage where the fault is shaded") {
+  const CostSweep swept(R"({
+    "duration": "20s", "algorithm": {"name": "set-token", "ttl": "1s", "node_timeout": "50ms", "retry_delay": "10ms"},
+    "populations": {"c": {"rate": "50/s", "max_clients": 50, "lock": "L", "hold": "1ms"}},
+    "faults": [{"at": "8s", "crash": "n1", "for": "4s"}],
+    "experiment": {"runs": 10, "figures": [{"show": "throughput", "over": "time"}, {"show": "served.100ms", "over": "time"}]}})");
+  const chart::Figure figure = experiment::figure_of(swept.report, experiment::chosen_figures(swept.report)).figure;
+  REQUIRE(figure.charts.size() == 2);
+  const chart::Chart& throughput = figure.charts[0];
+  REQUIRE(throughput.shades.size() == 1);
+  CHECK(throughput.shades[0].from == Approx(8e9));
+  CHECK(throughput.shades[0].to == Approx(12e9));
+  double sum = 0;
+  for (std::size_t bin = 0; bin < throughput.cells.size(); ++bin) {
+    const double value = throughput.cells[bin].estimate.value_or(Estimate{-1, {}}).value;
+    CAPTURE(bin);
+    CHECK((value == 0) == (bin >= 40 && bin < 60));
+    if (bin < 39 || (bin >= 40 && bin < 59))
+      CHECK(figure.charts[1].cells[bin].estimate.value_or(Estimate{-1, {}}).value ==
+            Approx(bin < 39 ? 1 : 0).margin(0.05));
+    sum += value;
+  }
+  CHECK(sum / 100 == Approx(swept.metric(0).value));
+  CHECK_THAT(chart::slide_svg(figure), ContainsSubstring("crash n1") && ContainsSubstring("Poisson arrivals at 50/s"));
+}
+
+TEST_CASE("costs: grants per client show a hog, although it is another client in each run") {
+  const CostSweep swept(R"({
+    "duration": "5s", "algorithm": {"name": "set-token", "retry_delay": {"uniform": ["0.5s", "1s"]}},
+    "network": {"one_way_delay": {"uniform": ["1us", "2us"]}},
+    "populations": {"w": {"count": 4, "lock": "L", "hold": "50ms"}},
+    "experiment": {"runs": 40, "figures": ["grants_per_client", "wait_distribution"]}})");
+  const chart::Figure figure = experiment::figure_of(swept.report, experiment::chosen_figures(swept.report)).figure;
+  const std::vector<chart::Cell>& grants = figure.charts.at(0).cells;
+  REQUIRE(grants.size() == 4);
+  CHECK(grants[0].estimate.value_or(Estimate()).value > 90);
+  CHECK(grants[3].estimate.value_or(Estimate()).value < 1);
+  CHECK(swept.metric(0).value == Approx(0.25).margin(0.03));
+  CHECK_THAT(chart::slide_svg(figure), ContainsSubstring("acquire latency, log scale"));
+}
+
+TEST_CASE("costs: a tally is the same for any split of its runs, also through JSON") {
+  const PlannedExperiment planned = plan_experiment(
+      changed_file(single_server_queue,
+                   {"/duration=40s", R"(/populations/own={"count": 3, "lock": "L", "think": "5s"})",
+                    R"(/faults=[{"rate": "3/min", "pause": "holder", "for": "1s"}])",
+                    R"(/experiment/figures=[{"show": "wait.p90", "over": "time"}, {"show": "served", "over": "time"},
+                                            "wait_distribution", "grants_per_client"])"}),
+      "costs.json");
+  REQUIRE(planned.problems.empty());
+  const Tally whole = do_runs(planned.plan, planned.points[0], {0, 45}).tally;
+  REQUIRE(whole.costs.clients.size() == 3);
+  Tally merged;
+  for (const Stretch runs : {Stretch{30, 15}, {0, 1}, {8, 22}, {1, 7}}) {
+    const Json stored = Json::parse(json_of(do_runs(planned.plan, planned.points[0], runs).tally).dump());
+    merged.merge(tally_from(stored).value_or(Tally()));
+  }
+  CHECK(merged.costs == whole.costs);
+}
+
+}  // namespace
+}  // namespace lockstep::testing
