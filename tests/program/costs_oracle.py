@@ -44,7 +44,7 @@ def rows_of(name, variant):
 
 def costs_of(rows, runs):
     grants = sum(row["outcome"] == "granted" and int(row["end_ns"]) >= WARM_UP for row in rows)
-    rows = [row for row in rows if int(row["start_ns"]) >= WARM_UP or row["outcome"] == "unfinished"]
+    rows = [row for row in rows if row["outcome"] == "unfinished" or int(row["end_ns"]) >= WARM_UP]
     waits = sorted(int(row["wait_ns"]) for row in rows if row["outcome"] != "refused")
     decided = [row for row in rows if row["outcome"] in ("granted", "refused") or int(row["wait_ns"]) > 50e6]
     in_time = sum(row["outcome"] == "granted" and int(row["wait_ns"]) <= 50e6 for row in decided)

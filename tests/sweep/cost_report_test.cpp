@@ -30,6 +30,29 @@ TEST_CASE("costs: a paired difference tells variants apart whose own intervals o
   CHECK(experiment::baseline_points(alike.report) == std::vector<std::optional<std::size_t>>{1, std::nullopt});
 }
 
+TEST_CASE("costs: the headline says what makes a leader look fast") {
+  constexpr std::string_view busy = R"({
+    "duration": "10s", "algorithm": {"name": "set-token", "retry_count": "forever", "retry_delay": "5ms"},
+    "populations": {"c": {"count": 4, "lock": "L", "think": {"exponential": "50ms"}, "hold": "100ms"}},
+    "experiment": {"runs": 3, "variants": {"sound": {}, "odd": {}}, "checks": [], "metrics": ["acquire_latency.p50"]}})";
+  const auto answer_with = [busy](const std::string& odd) {
+    return CostSweep(busy, {"/experiment/variants/odd=" + odd}).answer();
+  };
+  CHECK_THAT(answer_with(R"({"/algorithm/ttl": "20ms"})"), ContainsSubstring("But with odd, there are two holders"));
+  CHECK_THAT(answer_with(R"({"/algorithm/retry_count": 0})"), ContainsSubstring("leaves out the refused"));
+  CHECK_THAT(answer_with(R"({"/populations/c/hold": "1ms"})"), !ContainsSubstring("But"));
+}
+
+TEST_CASE("costs: a wait that began in the warm-up counts, and that of a client who is not measured does not") {
+  constexpr std::string_view late_grant = R"({
+    "duration": "20s", "warm_up": "5s", "nodes": {"service": "sql"}, "algorithm": "sql-advisory",
+    "clients": {"a": {"does": [{"acquire": "L"}, {"work": "9s"}, {"release": "L"}, {"sleep": "5s"}, {"acquire": "L"}]},
+                "b": {"starts": "1s", "does": [{"acquire": "L"}, {"release": "L"}]}},
+    "experiment": {"runs": 1, "metrics": ["acquire_latency.max"]}})";
+  CHECK(CostSweep(late_grant).metric(0, 0).value == Approx(8e9).epsilon(0.01));
+  CHECK(CostSweep(late_grant, {"/clients/b/measured=false"}).metric(0, 0).value < 1e7);
+}
+
 TEST_CASE("costs: a queue that keeps growing is overloaded, and arrivals that ran out are a caveat") {
   const std::string short_runs = "/duration=2min";
   CHECK(CostSweep(single_server_queue, {short_runs}).caveats().empty());

@@ -38,7 +38,7 @@ Query query_of(const Scenario& scenario) {
 }
 
 std::optional<Quotient> Costs::quotient(const CostMetric& metric) const {
-  if (metric.kind == Kind::messages_per_grant) return Quotient{messages, grants};
+  if (metric.kind == Kind::messages_per_grant) return Quotient{messages, grants + unmeasured_grants};
   if (metric.kind == Kind::mean_wait) return Quotient{granted_ns + unfinished_ns, granted.count() + unfinished.count()};
   for (const auto& [deadline, sums] : served)
     if (metric.kind == Kind::served && deadline == metric.deadline) return sums;
@@ -102,6 +102,12 @@ Meter::Meter(const Scenario& scenario, const Trace& names, const Query& query, D
   costs_.grants_by_process.resize(is_pooled_.size());
   costs_.has_tried.resize(is_pooled_.size());
   is_pooled_[0] = true;
+  // The clients are the last processes of a run.
+  is_measured_.assign(is_pooled_.size() - std::min(is_pooled_.size(), scenario.clients.size()), true);
+  for (const ClientSpec& client : scenario.clients) is_measured_.push_back(client.is_measured);
+  // An arrival that is still queued has no client.
+  is_measured_[0] = std::any_of(scenario.arrivals.begin(), scenario.arrivals.end(),
+                                [&](const ArrivalsSpec& one) { return scenario.clients[one.first].is_measured; });
   if (has_endless_arrivals(scenario))
     for (std::uint32_t id = 1; id < is_pooled_.size(); ++id)
       if (const ArrivalsSpec* arrivals = arrivals_of(scenario, names, ProcessId(id)))
@@ -120,21 +126,25 @@ void Meter::add(const AcquireRecord& record) {
   constexpr std::size_t exact_max = 1 << 16;
   Costs& costs = costs_;
   if (query_->sink) query_->sink(record);
-  if (!costs.over_time.empty()) add_over_time(record);
+  const bool is_measured = is_measured_[record.client.value];
+  if (is_measured && !costs.over_time.empty()) add_over_time(record);
   const TrueTime quarter(costs.length / 4);
   ++costs.acquires;
   costs.queued += record.was_queued ? 1U : 0U;
   costs.waiting_at_quarter += record.start <= quarter && record.end > quarter ? 1U : 0U;
   costs.waiting_at_end += record.outcome == End::unfinished ? 1U : 0U;
 
+  // By its end, or a long wait that began in the warm-up would vanish.
   if (record.end.since_zero() < costs.warm_up) return;
+  if (!is_measured) {
+    costs.unmeasured_grants += record.outcome == End::granted ? 1U : 0U;
+    return;
+  }
   costs.has_tried[record.client.value] = !is_pooled_[record.client.value];
   if (record.outcome == End::granted) {
     ++costs.grants;
     ++costs.grants_by_process[record.client.value];
   }
-  // One that never ends counts even if it began in the warm-up, or a lock that is stuck by then would show no wait.
-  if (record.start.since_zero() < costs.warm_up && record.outcome != End::unfinished) return;
   for (auto& [deadline, sums] : costs.served) count_served(record, deadline, sums);
   if (record.outcome == End::refused) {
     ++costs.refused;

@@ -43,12 +43,11 @@ struct TimeBin {
 struct Costs {
   Duration warm_up{0}, length{0};
 
-  // After the warm-up:
-  std::uint64_t grants = 0, messages = 0;
+  // Of the measured clients' acquires that ended after the warm-up:
+  std::uint64_t grants = 0, unmeasured_grants = 0, messages = 0;  ///< the messages are those of all processes
   std::vector<std::uint64_t> grants_by_process;
   std::vector<bool> has_tried;  ///< by process; never a client of endless arrivals, which is no user
-  // Of the acquires that began after it:
-  Waits granted, unfinished;  ///< the second with their lengths so far, also those that a crash has ended
+  Waits granted, unfinished;    ///< the second with their lengths so far, also those that a crash has ended
   Wide granted_ns = 0, unfinished_ns = 0;
   std::uint64_t refused = 0;
   std::vector<std::pair<Duration, Quotient>> served;  ///< by deadline; of the acquires whose result is known
@@ -88,7 +87,7 @@ class Meter {
   const Query* query_;
   bool is_bounded_;
   Costs costs_;
-  std::vector<bool> is_pooled_;  // by process
+  std::vector<bool> is_pooled_, is_measured_;  // by process
   std::uint64_t early_messages_ = 0;
   AcquireLog log_;
 };

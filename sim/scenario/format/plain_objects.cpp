@@ -118,6 +118,8 @@ constexpr Setting client_rows[] = {
         .only_if<&resends>("has no effect without \"if_server_dies\": \"resends\""),
     setting<&ClientSpec::nodes>("nodes", "the nodes that its lock connects to; most locks use only the first")
         .naming(NameOf::node).expecting("an array of nodes").by_default("all lock nodes").quiet(),
+    setting<&ClientSpec::is_measured>("measured", "its acquires count in throughput, served, acquire latency and fairness")
+        .say("", "not measured").quiet(),
     included<&ClientSpec::clock>(clock_settings),
     setting<&ClientSpec::site>("site", "the network site that hosts it")
         .naming(NameOf::site).quiet().say("in {site}").unwritten(),

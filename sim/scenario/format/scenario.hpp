@@ -140,6 +140,7 @@ struct ClientSpec {
   std::vector<std::string> nodes;        ///< those of which its lock knows; none: all
   std::optional<LockOptions> algorithm;  ///< its own, where it differs from the scenario's
   std::vector<Step> does;
+  bool is_measured = true;
 
   friend bool operator==(const ClientSpec&, const ClientSpec&) = default;
 };

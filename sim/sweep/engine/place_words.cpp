@@ -73,7 +73,7 @@ std::string words_of_keys(const std::vector<std::string>& steps, std::size_t fir
     } else if (word == "for") {
       word = "duration";
     } else if (word == "rate" || word == "every") {
-      word = "how often";
+      word = steps.front() == "populations" ? "arrival rate" : "how often";
     }
     text += (text.empty() ? "" : ", ") + word;
   }

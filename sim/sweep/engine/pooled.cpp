@@ -68,7 +68,7 @@ std::optional<Pooled> percentile_of(std::int64_t rank, const CostTally& tally, s
   const std::uint64_t count = all.count();
   if (count == 0) return std::nullopt;
   const std::uint64_t place = cost::nearest_rank(rank, count);
-  Pooled pooled{.value = static_cast<double>(all.value_at(place)), .method = "of all acquires"};
+  Pooled pooled{.value = static_cast<double>(all.value_at(place)), .method = "of all waits"};
   if (rank < CostMetric::all && runs > 1) {
     Pooled share = share_up_to(tally.waits, all.bucket_at(place), runs);
     share.value = static_cast<double>(rank) / CostMetric::all;
@@ -156,7 +156,7 @@ std::optional<Pooled> pooled_of(const NumberQuestion& question, std::size_t inde
     if (tally.runs > 1) pooled.interval = interval_of_share(pooled, whole, tally.runs, confidence);
   } else if (kind == Kind::mean_wait || kind == Kind::messages_per_grant) {
     pooled = quotient_of_groups(groups, 1);
-    pooled.method = kind == Kind::mean_wait ? "of all acquires" : "of all runs together";
+    pooled.method = kind == Kind::mean_wait ? "of all waits" : "of all runs together";
     // On the scale of logarithms, since a few long waits skew the error.
     if (const double half = tally.runs > 1 ? half_width(pooled.influence, confidence) : 0; half > 0)
       pooled.interval = {pooled.value * std::exp(-half / pooled.value),

@@ -16,7 +16,7 @@ struct Pooled {
   /// Nothing: it is a maximum, there is one run, or all runs agree on something that is no count.
   std::optional<Interval> interval{};
   bool is_lower_bound = false;
-  std::string_view method{};  ///< "mean over runs", "of all acquires"
+  std::string_view method{};  ///< "mean over runs", "of all waits"
   /// What each group of runs adds to the estimate's error; their sum is 0. Empty: it is no smooth function of them.
   std::vector<double> influence{};
   double resolution = 0;  ///< so far may the histogram have moved the value

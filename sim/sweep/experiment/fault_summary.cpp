@@ -42,6 +42,10 @@ FaultParts parts_of(FaultSpec fault, const std::string& group) {
   if (fault.probability < 1) parts[2] = "probability " + percent(fault.probability);
   if (fault.lasts) parts[3] = "for " + usual_words(*fault.lasts);
   fault.lasts.reset();
+  // A role's second group is everybody, unless the file names some.
+  if (fault.aim != FaultAim::none && fault.groups.size() == 2 && fault.groups[1].size() > fault.groups[0].size() &&
+      std::count(fault.groups[1].begin(), fault.groups[1].end(), fault.groups[0].front()) > 0)
+    fault.groups[1] = {"the others"};
   parts[0] = fault_action_text(fault);
   return parts;
 }

@@ -52,13 +52,15 @@ class LeadTeller {
       : report_(report), measure_(measure), is_more_better_(is_more_better(measure.name)) {}
 
   std::string tell(const Points& points) const {
-    if (points.size() == 1) return with_interval(points.front()) + with_name(points.front());
+    if (points.size() == 1) return with_interval(points.front()) + with_name(points.front()) + doubt_about(points);
     const bool has_variants = report_.points[points.front()].variant != report_.points[points.back()].variant;
-    if (!has_variants) return tell_range(points);
+    if (!has_variants) return tell_range(points) + doubt_about(points);
     const std::vector<Points> cases = cases_of(points);
-    if (cases.empty()) return tell_range(points);
-    if (report_.plan.vary.empty()) return tell_case(cases.front());
-    const std::string last = "ith " + case_name(cases.back()) + ", " + tell_case(cases.back());
+    if (cases.empty()) return tell_range(points) + doubt_about(points);
+    Points leaders;
+    for (const Points& rivals : cases) leaders.push_back(rivals.front());
+    if (report_.plan.vary.empty()) return tell_case(cases.front()) + doubt_about(leaders);
+    const std::string last = "ith " + case_name(cases.back()) + ", " + tell_case(cases.back()) + doubt_about(leaders);
     return cases.size() == 1 ? 'w' + last : tell_leaders(cases) + ". W" + last;
   }
 
@@ -125,6 +127,38 @@ class LeadTeller {
     const CostTally& costs = report_.figures[leader].costs;
     const bool is_wait = measure_.name.starts_with("acquire_latency");
     return pooled(leader).is_lower_bound && (!is_wait || 20 * costs.unfinished > costs.measured);
+  }
+
+  /// What makes a cost look better than the lock is, at the point where it is worst.
+  std::string doubt_about(const Points& points) const {
+    if (!cost_metric(measure_.name)) return "";
+    const auto worst = [&](const auto& share_at) {
+      const std::size_t point = *std::max_element(points.begin(), points.end(), [&](std::size_t a, std::size_t b) {
+        return share_at(report_.figures[a]) < share_at(report_.figures[b]);
+      });
+      return std::pair(share_at(report_.figures[point]), point);
+    };
+    const auto share = [](std::uint64_t part, std::uint64_t whole) {
+      return static_cast<double>(part) / static_cast<double>(std::max<std::uint64_t>(whole, 1));
+    };
+    const auto but = [this](const std::pair<double, std::size_t>& found, std::string_view what, std::string_view of) {
+      const std::string name = with_name(found.second);
+      return fmt::format(". But{} {} {} of {}", name.empty() ? "" : name + ',', what,
+                         chart::value_text(found.first, MetricUnit::share), of);
+    };
+    if (const auto found = worst([&](const PointFigures& one) {
+          return share(one.checks[static_cast<std::size_t>(Check::mutual_exclusion)].runs, one.runs);
+        });
+        found.first > 0)
+      return but(found, "there are two holders in", "the runs");
+    if (const auto found =
+            worst([&](const PointFigures& one) { return share(one.refusals, one.refusals + one.acquisitions); });
+        found.first > 0.01 && measure_.name.starts_with("acquire_latency"))
+      return but(found, "that leaves out the refused", "the acquires");
+    if (const auto found = worst([&](const PointFigures& one) { return share(one.unserved, one.runs); });
+        found.first > 0.5 && measure_.name != "fairness" && report_.points[found.second].scenario.arrivals.empty())
+      return but(found, "some client never got the lock in", "the runs");
+    return "";
   }
 
   std::string tell_case(const Points& rivals) const {

@@ -68,6 +68,20 @@ void add_settings_without_effect(const SweepReport& report, std::vector<std::str
   remarks.append_to(notes);
 }
 
+std::string words_about_refusals(const SweepReport& report) {
+  double most = 0;
+  for (const PointFigures& one : report.figures)
+    if (one.refusals > 0)
+      most = std::max(most, static_cast<double>(one.refusals) / static_cast<double>(one.refusals + one.acquisitions));
+  return fmt::format("latency leaves out the acquires that were refused ({}{}).",
+                     report.points.size() > 1 ? "up to " : "", chart::value_text(most, MetricUnit::share));
+}
+
+bool has_fault_at_fixed_time(const Scenario& scenario) {
+  return std::any_of(scenario.faults.begin(), scenario.faults.end(),
+                     [](const FaultSpec& fault) { return fault.at && fault.at->is_constant(); });
+}
+
 void add_hidden_violations(const SweepReport& report, std::span<const Measure> measures,
                            std::vector<std::string>& notes) {
   CheckSet shown;
@@ -128,11 +142,17 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
   for (analysis::Caveat& caveat : caveats_of(report)) warnings.push_back(std::move(caveat.text));
   Remarks remarks(report);
   bool has_lower_bound = false;
+  const std::string about_refusals = words_about_refusals(report);
   for (const Measure& measure : measures)
     for (std::size_t i = 0; i < report.points.size(); ++i) {
       const PointFigures& figures = report.figures[i];
       const bool is_wait = counts_only_grants(measure.name) || measure.form == FigureSpec::Form::wait_distribution;
-      if (is_wait && figures.refusals > 0) remarks.add("latency leaves out the acquires that were refused.", i);
+      if (is_wait && figures.refusals > 0) remarks.add(about_refusals, i);
+      if (measure.name == "longest_outage" && has_fault_at_fixed_time(report.points[i].scenario))
+        remarks.add(
+            "a fault comes at the same time in each run, so it may meet renewals in only one phase. Give "
+            "\"at\" a range.",
+            i);
       if (is_wait && !measure.is_summary() && 100 * figures.costs.unfinished > figures.costs.measured)
         remarks.add("over 1 % of the waits were unfinished, and are drawn with their lengths so far.", i);
       if (measure.is_check || !measure.is_summary() || measure.index >= figures.numbers.size()) continue;
@@ -152,6 +172,12 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
       for (const analysis::Caveat& caveat : caveats[i])
         if (caveat.kind == CaveatKind::overloaded && caveat.is_intended) remarks.add(caveat.text + '.', i);
   }
+  // A lock that lets two clients in is fast, and a chart of costs has to say why.
+  const bool shows_costs_alone =
+      std::none_of(measures.begin(), measures.end(), [](const Measure& one) { return one.is_check; });
+  for (std::size_t i = 0; i < report.points.size() && shows_costs_alone; ++i)
+    if (report.figures[i].checks[static_cast<std::size_t>(Check::mutual_exclusion)].runs > 0)
+      remarks.add("some runs have two holders.", i);
   remarks.append_to(warnings);
   if (has_lower_bound)
     warnings.emplace_back(

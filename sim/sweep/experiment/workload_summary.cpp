@@ -15,8 +15,8 @@
 namespace lockstep::experiment {
 namespace {
 
-/// Who, how often, which lock, the think time and the critical section.
-using GroupParts = std::array<std::string, 5>;
+/// Who, how often, which lock, the think time, the critical section, and whether they are measured.
+using GroupParts = std::array<std::string, 6>;
 
 struct StepReader {
   GroupParts parts{};
@@ -49,7 +49,7 @@ std::vector<GroupParts> groups_of(const Scenario& scenario) {
     const ArrivalsSpec* arrivals = arrivals_of(scenario, first);
     next = first + (arrivals != nullptr ? arrivals->count : 1);
     while (arrivals == nullptr && next < count && scenario.clients[next].does == client.does &&
-           arrivals_of(scenario, next) == nullptr)
+           scenario.clients[next].is_measured == client.is_measured && arrivals_of(scenario, next) == nullptr)
       ++next;
     StepReader reader;
     reader.read(client.does, 1);
@@ -64,6 +64,7 @@ std::vector<GroupParts> groups_of(const Scenario& scenario) {
     }
     parts[3] = times_words("think", reader.thinks);
     parts[4] = times_words("hold", reader.holds);
+    parts[5] = client.is_measured ? "" : "not measured";
   }
   if (scenario.jobs)
     groups.push_back({fmt::format("a job every {}{}", words_of(scenario.jobs->interval()),
@@ -99,7 +100,11 @@ std::string workload_of(const SweepReport& report) {
     if (own.size() != groups.size()) return "The workload differs between the points.";
     if (warm_up != warm_up_of(point.scenario)) warm_up = "varied warm-up";
     const GroupParts varied = {point.scenario.arrivals.empty() ? "a varied number of clients" : "varied arrivals",
-                               "varied rounds", "a varied set of locks", "varied think time", "varied hold time"};
+                               "varied rounds",
+                               "a varied set of locks",
+                               "varied think time",
+                               "varied hold time",
+                               "measured at some points"};
     for (std::size_t group = 0; group < groups.size(); ++group)
       for (std::size_t part = 0; part < varied.size(); ++part)
         if (groups[group][part] != own[group][part]) groups[group][part] = varied[part];

@@ -140,7 +140,8 @@ std::vector<Json> valid_values(Json scenario, const std::string& file, const std
 }
 
 std::vector<Json> listed_figures(const Json& scenario) {
-  const Json figures = scenario.value(Json::json_pointer("/experiment/figures"), Json::array());
+  const bool has_any = scenario.contains("experiment") && scenario["experiment"].contains("figures");
+  const Json figures = has_any ? scenario["experiment"]["figures"] : Json::array();
   return figures.is_array() ? std::vector<Json>(figures.begin(), figures.end()) : std::vector<Json>(1, figures);
 }
 
