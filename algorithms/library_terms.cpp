@@ -76,7 +76,9 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
     {.prefix = "set-",
      .set_ttl = "SET key token NX PX {ttl_ms}",
      .set_renewal = "every {renew_s} s, in a script that checks the token: PEXPIRE key {ttl_ms}",
-     .token = incr_token},
+     .token = incr_token,
+     .calls = "setIfAbsent(_,_,PX,unit) setIfAbsent(_,_,PX)",  // Spring Data Redis
+     .as_simulated = "opsForValue"},
     {.prefix = "setnx-expire", .set_ttl = "EXPIRE key {ttl_s}", .ttl_unit = 1s},
     {.prefix = "redisson-",
      .set_ttl = "config.setLockWatchdogTimeout({ttl_ms});  // lockWatchdogTimeout",
@@ -136,6 +138,7 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .wait_sign = "LockTimeoutException",
      .waiting = {.skips = "if (!$lock->get()) return;", .times_out = "$lock->block({wait_s});", .retry_delay = 250ms},
      .language = "PHP",
+     .marks = "Cache::lock",
      .calls = "lock(_,seconds) block(waits) block(waits,_)"},
     {.prefix = "laravel-scheduler",
      .set_ttl = "->withoutOverlapping({ttl_min})",

@@ -6,7 +6,7 @@
 namespace lockstep::redis {
 
 Made wrapped(Made lock, const LockOptions& options, const LockPlace& place, const std::vector<NodeId>& nodes) {
-  if (options.wait) lock = std::make_unique<WaitGuarded>(std::move(lock), options, nodes);
+  if (options.wait || options.wait_aof) lock = std::make_unique<WaitGuarded>(std::move(lock), options, nodes);
   if (options.fencing) lock = std::make_unique<Fenced>(std::move(lock), options, place);
   return lock;
 }

@@ -11,6 +11,8 @@
 //
 // Several nodes (Redlock on groups): a majority of them must have k replicas each that confirm.
 // A renewal is not confirmed.
+//
+// With the option "waitaof", WAITAOF follows or replaces step 2: the grant has to be in an fsynced AOF.
 #pragma once
 
 #include <memory>

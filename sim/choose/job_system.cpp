@@ -21,7 +21,8 @@ constexpr Word writes_words[] = {{"read_then_write", "a read at the start, and a
                                  {"throughout", "ten read-modify-write cycles"}};
 constexpr Word servers_words[] = {{"one", "a single node"},
                                   {"replica", "replicated, with automatic failover"},
-                                  {"five", "five independent nodes"}};
+                                  {"five", "five independent nodes"},
+                                  {"three-independent", "three independent nodes"}};
 constexpr Word shape_words[] = {
     {"jobs", "a lock per job. Every job has a rival that wants to run it, and jobs never share a lock"},
     {"scheduled", "every host fires the job on each tick"},

@@ -170,7 +170,7 @@ std::vector<std::string> library_settings(const Option& option, bool states_wait
 }
 
 Json system_with(Json values, const JobSystem& system, const Option& option) {
-  constexpr std::array<const char*, 3> servers = {"one", "replica", "five"};
+  constexpr std::array<const char*, 4> servers = {"one", "replica", "five", "three-independent"};
   constexpr std::array<const char*, 4> shapes = {"jobs", "scheduled", "leader", "hot-key"};
   const Algorithm& lock = algorithm_of(option);
   for (const char* key : {"ttl", "renew", "hold_at_least", "durable", "watch", "pooled", "settings", "renew_deadline",

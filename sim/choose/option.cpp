@@ -30,9 +30,10 @@ constexpr Setup sql_server = {.servers = Servers::one,
 const Setup& setup_for(const Algorithm& lock, const JobSystem& system) {
   if (system.is_on_sql_server && lock.service == "sql") return sql_server;
   const bool has_one = lock.name == system.lock && system.servers == Servers::one && system.is_given("servers");
-  const Servers wanted = lock.majority && !has_one          ? Servers::five
-                         : system.servers == Servers::five ? Servers::one
-                                                           : system.servers;
+  const bool are_independent = independent_nodes(system.servers) > 0;
+  const Servers wanted = lock.majority && !has_one ? are_independent ? system.servers : Servers::five
+                         : are_independent         ? Servers::one
+                                                   : system.servers;
   const std::span<const Setup> setups = service_named(lock.service).setups;
   SIM_ASSERT(!setups.empty(), "a lock service says on which servers it may stand");
   const auto found = std::find_if(setups.begin(), setups.end(), [&](const Setup& one) { return one.servers == wanted; });

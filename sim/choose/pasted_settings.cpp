@@ -74,7 +74,7 @@ class SettingsPicker {
   SettingsPicker(const std::vector<NamedValue>& names, const LibraryTerms& terms) : names_(names), terms_(terms) {
     for (const NamedValue& named : names_) {
       if (named.is_call) found_.is_code = true;
-      if (has_mark(named.name)) own_.insert(&named);
+      if (has_mark(named.scope + named.name)) own_.insert(&named);
       if (named.is_call && (has_mark(named.name) || !signatures_of(named).empty())) lock_calls_.insert(&named);
     }
     for (const NamedValue& named : names_)

@@ -146,6 +146,8 @@ class NameScanner {
     named.is_call = text_[at] == '(';
     named.is_annotation = begin > 0 && text_[begin - 1] == '@';
     named.is_modified = modifies_at(text_, at);
+    if (begin > 2 && text_.compare(begin - 2, 2, "::") == 0 && !found_.empty() && found_.back().end == begin - 2)
+      named.scope = found_.back().name + "::";
     const bool is_redis_option = named.name == "EX" || named.name == "PX";
     const std::size_t sign = named.is_call || (is_redis_option && text_[at] == ',') ? 1 : assignment_at(text_, at);
     if (sign > 0 || is_redis_option) {

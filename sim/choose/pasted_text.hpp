@@ -20,6 +20,7 @@ struct NamedValue {
   bool opens_block = false;    ///< it only looks like a call: "void daily() {", "if (late)"
   std::size_t chained_to = 0;  ///< of b in "a()->b()": the end of a
   bool is_modified = false;    ///< as in "ttl /= 2"
+  std::string scope{};         ///< "Cache::" of "Cache::lock"
 
   bool encloses(const NamedValue& other) const { return begin < other.begin && other.begin < end; }
 };

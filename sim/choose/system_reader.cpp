@@ -52,12 +52,12 @@ const Alias* alias_named(std::string_view typed) {
 
 /// Also by the words with which an answer describes its servers.
 std::optional<Alias> product_named(const std::string& typed) {
-  constexpr std::array<std::string_view, 3> counts = {"one", "replica", "five"};
+  constexpr std::array<std::string_view, 4> counts = {"one", "replica", "five", "three-independent"};
   if (const Alias* alias = alias_named(typed)) return *alias;
   for (const bool is_usual : {true, false})
     for (const Algorithm& lock : algorithms())
       for (const Setup& setup : service_named(lock.service).setups)
-        if (lock.is_usual == is_usual && lock.majority == (setup.servers == Servers::five) &&
+        if (lock.is_usual == is_usual && lock.majority == (independent_nodes(setup.servers) > 0) &&
             folded(std::string(setup.text)) == typed)
           return Alias{setup.text, lock.name, counts.at(static_cast<std::size_t>(setup.servers))};
   return std::nullopt;
@@ -183,6 +183,11 @@ class SystemReader {
         row != nullptr && !row->usual_servers.empty() && !values_.contains("servers"))
       values_["servers"] = row->usual_servers;
     const std::string servers = folded(text_at("servers"));
+    // For any other lock, three servers are a group that replicates.
+    if (const Algorithm* asked = find_algorithm(text_at("lock"));
+        asked != nullptr && asked->majority &&
+        (servers == "3" || servers == "three" || values_.value("servers", Json()) == 3))
+      values_["servers"] = "three-independent";
     system_.is_on_sql_server = servers == "sqlserver" || servers == "sql-server" || servers == "mssql";
     const std::optional<Alias> product = product_named(servers);
     if (!product || product->servers.empty()) return;
@@ -403,7 +408,7 @@ class SystemReader {
     if (lock.others_max != nullptr)
       complain("lock", "admits several holders at once, so it cannot keep a job from running twice");
     else if (lock.majority && system_.servers == Servers::replica)
-      complain("servers", fmt::format("{} is simulated on one node or five independent ones; for a master with "
+      complain("servers", fmt::format("{} is simulated on one, three or five independent nodes; for a master with "
                                       "replicas, say --lock redis with its TTL",
                                       lock.name));
     else if (system_.shape == Workload::leader && can_overrun(option))

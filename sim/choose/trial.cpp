@@ -228,7 +228,7 @@ double Trial::chance_of(Duration length, double severity) const {
     case Incident::partition:
       return meets(system_->partitions, share);
     case Incident::server_crash:
-      return meets(system_->crashes, option_->setup->servers == Servers::five ? 5 : 1);
+      return meets(system_->crashes, std::max(independent_nodes(option_->setup->servers), 1));
     default:
       return share;
   }

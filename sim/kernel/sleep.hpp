@@ -66,7 +66,12 @@ class Waker {
 /// runs while a process is stopped; a computation does not.
 class [[nodiscard]] Work : public Waiter {
  public:
-  Work(Strand& strand, Duration length) : Waiter(strand, &Work::due), length_(length) {}
+  /// It takes `*slowness` times as long, which may change meanwhile: see change_speed(). Needs: that outlives it.
+  Work(Strand& strand, Duration length, const double* slowness = nullptr)
+      : Waiter(strand, &Work::due), length_(length), slowness_(slowness) {}
+  /// The rest of each work that is under way on this strand is done at its present slowness.
+  static void change_speed(Strand& strand);
+
   bool await_ready() const noexcept { return length_ <= Duration(0) && strand().running(); }
   void await_suspend(std::coroutine_handle<> caller);
   void await_resume() const noexcept {}
@@ -75,7 +80,9 @@ class [[nodiscard]] Work : public Waiter {
   static void begin(Waiter& waiter);
   static void due(Waiter& waiter);
 
-  Duration length_;
+  Duration length_;  // on the strand's clock, at `factor_`
+  const double* slowness_;
+  double factor_ = 1;
   Duration began_{0}, stopped_before_{0};
 };
 

@@ -79,6 +79,8 @@ class Strand {
   void run_late();
   /// How long it has been stopped so far, on its clock; counted when it is resumed.
   Duration stopped_for() const { return stopped_for_; }
+  /// The reading of its clock, less the time for which it has been stopped.
+  Duration running_time() const { return (running_ ? clock_now() : stopped_since_) - stopped_for_; }
   /// Destroys all frames. Not from inside one of them.
   void kill();
 

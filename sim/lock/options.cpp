@@ -40,6 +40,16 @@ constexpr ObjectSettings wait_settings =
         .expecting("an object such as {\"replicas\": 1, \"timeout\": \"100ms\"}")
         .say("for {replicas} of the replicas, timeout {timeout}");
 
+constexpr Setting wait_aof_rows[] = {
+    setting<&WaitAofOptions::local>("local", "the node itself must have fsynced the grant").say("the node's fsync", "no fsync of the node"),
+    setting<&WaitAofOptions::replicas>("replicas", "number of replicas that must have fsynced it").from(0, 1'000),
+    setting<&WaitAofOptions::timeout>("timeout", "how long the node waits for that"),
+};
+constexpr ObjectSettings wait_aof_settings =
+    describes<WaitAofOptions>("waitaof", "An fsync of every grant (WAITAOF)", wait_aof_rows)
+        .expecting("an object such as {\"local\": true, \"replicas\": 0, \"timeout\": \"2s\"}")
+        .say("for {local} and {replicas} of the replicas, timeout {timeout}");
+
 constexpr Word jitters[] = {{"none", "the whole delay"},
                             {"full", "uniform between 0 and the delay"},
                             {"equal", "uniform between half the delay and all of it"},
@@ -87,6 +97,8 @@ constexpr Setting lock_rows[] = {
     setting<&LockOptions::wait>("wait", "use WAIT to have replicas acknowledge every grant, and release the lock "
                                         "if too few do")
         .of(wait_settings).by_default("none").quiet(),
+    setting<&LockOptions::wait_aof>("waitaof", "use WAITAOF to have every grant fsynced, and release the lock if it is not")
+        .of(wait_aof_settings).by_default("none").quiet(),
     setting<&LockOptions::check_synced_replicas>(
         "check_synced_replicas", "Redisson's checkLockSyncedSlaves: with Sentinel or Cluster, a grant that no connected "
                                  "replica acknowledges within 1 s is undone and retried; \"wait\" replaces it"),

@@ -53,6 +53,15 @@ struct WaitOptions {
   friend bool operator==(const WaitOptions&, const WaitOptions&) = default;
 };
 
+/// WAITAOF after a grant: held only if it is in the fsynced AOF of the node, and of so many replicas.
+struct WaitAofOptions {
+  bool local = true;
+  std::int64_t replicas = 0;
+  Duration timeout = 2s;  ///< with "everysec", an fsync may be over a second away
+
+  friend bool operator==(const WaitAofOptions&, const WaitAofOptions&) = default;
+};
+
 struct LockOptions {
   /// Instead of a TTL: the service keeps the lock until somebody deletes it. Short enough to be added to any time.
   static constexpr Duration no_ttl = std::chrono::hours(24 * 365 * 100);
@@ -74,6 +83,7 @@ struct LockOptions {
   Values own;                                ///< what only this lock can be told
   bool check_synced_replicas = true;         ///< where the library does it: a grant needs one replica's acknowledgement
   std::optional<BackoffOptions> backoff{};   ///< instead of `retry_delay`
+  std::optional<WaitAofOptions> wait_aof{};
 
   /// Of a client that has been retrying for long, or a little more.
   Distribution settled_retry_delay() const {

@@ -26,24 +26,6 @@ Task<void> ClientProcess::run_when_resumed() {
   co_await program_(view_);
 }
 
-namespace {
-
-/// `co_await` it last: within this instant the process is gone, and this coroutine with it. A coroutine cannot destroy its
-/// own frame, so that an event does it.
-class End : public Waiter {
- public:
-  explicit End(ClientProcess& process) : Waiter(process.strand(), &End::due), process_(&process) {}
-  bool await_ready() const noexcept { return false; }
-  void await_suspend(std::coroutine_handle<>) { strand().simulator().arm(*this, Duration(0)); }
-  void await_resume() const noexcept {}
-
- private:
-  static void due(Waiter& waiter) { static_cast<End&>(waiter).process_->crash(Ending::shutdown); }
-  ClientProcess* process_;
-};
-
-}  // namespace
-
 void ClientProcess::shut_down() {
   if (!alive() || std::exchange(leaving_, true)) return;
   if (farewell_)
@@ -55,7 +37,7 @@ void ClientProcess::shut_down() {
 Task<void> ClientProcess::take_leave() {
   co_await strand().checkpoint();  // a stopped process hears of it when it goes on
   co_await farewell_(view_);
-  co_await End(*this);
+  exit_gracefully();
 }
 
 ConnectionIndex ClientProcess::other_connection_to(NodeId node) {
@@ -262,7 +244,7 @@ const Payload& Client::payload(PayloadId id) const { return process_->recorder()
 
 void Client::close_connection(NodeId node) { process_->close_connection(node); }
 
-Work Client::work_for(Duration length) { return Work(process_->strand(), process_->stretched(length)); }
+Work Client::work_for(Duration length) { return Work(process_->strand(), length, &process_->slowness()); }
 Duration Client::stretched(Duration length) const { return process_->stretched(length); }
 
 void Client::serve(AcquisitionId acquisition) { process_->serving_ = acquisition; }

@@ -45,6 +45,9 @@ class ClientProcess : public Process, public Endpoint {
   std::uint64_t requests() const { return requests_; }
   std::uint64_t timeouts() const { return timeouts_; }
 
+  /// For work that its program may cut short. A change of the process's speed wakes it too.
+  Waker& interruptible_work() { return work_; }
+
  private:
   friend class Client;
   friend class PendingReplies;
@@ -65,6 +68,7 @@ class ClientProcess : public Process, public Endpoint {
   [[gnu::noinline]] void ignore(MessageHandle handle);
   [[gnu::noinline]] void refused(PendingReplies& asking, MessageHandle handle);
   void on_resume() override;
+  void on_slow() override { work_.wake(); }
   void on_crash(Ending how) override;
   void on_restart(std::optional<bool> data_kept) override;
 
@@ -88,6 +92,7 @@ class ClientProcess : public Process, public Endpoint {
   bool leaving_ = false;  // told to end, and not yet gone
   MonotonicTime patient_until_ = MonotonicTime::max();
   bool wants_shared_ = false;
+  Waker work_;
 };
 
 }  // namespace lockstep

@@ -26,7 +26,7 @@ enum class FaultKind : std::uint8_t {
   loss,          ///< messages are lost with probability `loss`
   stall,         ///< packets are held, and delivered in order at the end
   step_clock,    ///< the wall clock jumps by `by`
-  slew_clock,    ///< the wall clock runs faster or slower, at `rate`, until it has gained `by`
+  slew_clock,    ///< both clocks run faster or slower, at `rate`, until they have gained `by`
   drift,         ///< the clocks run at `rate` from now on (or for `lasts`, then as at the start of the run)
   slow_server,   ///< service times times `factor`
   power_loss,    ///< a crash that takes the machine's page cache along
@@ -63,6 +63,8 @@ class ServiceFault {
   /// `lasts`: zero when it has no end.
   virtual void begin(Server& server, Duration lasts) const = 0;
   virtual void end(Server& /*server*/) const {}
+  /// It is over as soon as it has begun.
+  virtual bool is_instant() const { return false; }
 };
 
 /// A fact to wait for. Zero ids, no_operation and an absent outcome match anything.
@@ -107,6 +109,7 @@ struct Fault {
   FaultAim aim = FaultAim::none;
   std::vector<ProcessId> peers{};  ///< with an aim, instead of `links`: those between its target and these
   bool one_way = false;            ///< of those: only from the target
+  bool halts_wall_clock = false;   ///< suspend
 };
 
 }  // namespace lockstep

@@ -14,6 +14,8 @@ bool ends_process(FaultKind kind) {
          kind == FaultKind::restart;
 }
 
+bool is_instant(const Fault& fault) { return fault.own && fault.own->is_instant(); }
+
 /// Kinds that act together while they overlap: each ends by itself, and the others stay.
 bool changes_a_rate(FaultKind kind) {
   return kind == FaultKind::slow || kind == FaultKind::slow_server || kind == FaultKind::slew_clock ||
@@ -74,7 +76,7 @@ void FaultInjector::saw(const Fact& fact) {
 void FaultInjector::trigger(std::size_t index) {
   Armed& armed = faults_[index];
   const Duration after = armed.delays.duration(armed.fault.after);
-  const bool at_once = after == Duration(0) && !ends_process(armed.fault.kind);
+  const bool at_once = after == Duration(0) && !ends_process(armed.fault.kind) && !is_instant(armed.fault);
   Action action{index, false, armed.fault.processes};
   if (at_once)
     aim_and_begin(std::move(action));
@@ -155,7 +157,8 @@ void FaultInjector::begin(const Action& action) {
     schedule_end(fault, action, lasts, lives);
   }
   // A random fault comes again, counted from the end of this one, or from now.
-  if (fault.every && (!happens || lasts || fault.kind == FaultKind::step_clock || ends_process(fault.kind)))
+  if (fault.every &&
+      (!happens || lasts || fault.kind == FaultKind::step_clock || ends_process(fault.kind) || is_instant(fault)))
     schedule_next(action.fault, (fault.may_overlap ? Duration(0) : lasts.value_or(Duration(0))) +
                                     faults_[action.fault].intervals.duration(*fault.every));
 }
@@ -221,11 +224,14 @@ std::uint32_t FaultInjector::begin_one(std::size_t index, ProcessId id, Duration
   const Fault fault = faults_[index].fault;
   Process& process = *processes_[id.value];
   const bool was_alive = process.alive();
-  if (changes_a_rate(fault.kind) || fault.own) in_force_.push_back({index, id});
+  if (changes_a_rate(fault.kind) || (fault.own && !is_instant(fault))) in_force_.push_back({index, id});
   if (fault.own) fault.own->begin(*servers_[id.value], lasts);
   switch (fault.kind) {
     case FaultKind::stop: process.stop(); break;
-    case FaultKind::suspend: process.suspend(); break;
+    case FaultKind::suspend:
+      process.suspend();
+      if (fault.halts_wall_clock) process.halt_wall_clock();
+      break;
     case FaultKind::crash: process.crash(); break;
     case FaultKind::restart:
       process.crash();  // one that is down already just comes back
@@ -246,8 +252,13 @@ std::uint32_t FaultInjector::begin_one(std::size_t index, ProcessId id, Duration
 void FaultInjector::end_one(std::size_t index, ProcessId id, std::uint32_t life) {
   const Fault fault = faults_[index].fault;
   Process& process = *processes_[id.value];
-  // Told to end, it has not come to it yet: now it is made to.
-  if (fault.kind == FaultKind::shutdown && process.alive() && process.life() + 1 == life) process.crash(Ending::kill);
+  // Told to end, it has not come to it yet: a client is killed now, and a server is restarted once it has ended.
+  const bool is_leaving = fault.kind == FaultKind::shutdown && process.alive() && process.life() + 1 == life;
+  if (is_leaving && servers_[id.value] != nullptr) return schedule(100ms, {index, true, {id}, {life}});
+  if (is_leaving) process.crash(Ending::kill);
+  if (const Duration away = fault.kind == FaultKind::shutdown && process.life() == life ? stays_away(id) : Duration(0);
+      away > Duration(0))
+    return schedule(away, {index, true, {id}, {life}});
   const bool same_life = process.life() == life;
   if (changes_a_rate(fault.kind) || fault.own) {
     const auto is_this = [&](const InForce& one) { return one.fault == index && one.process == id; };
@@ -256,7 +267,10 @@ void FaultInjector::end_one(std::size_t index, ProcessId id, std::uint32_t life)
   }
   switch (fault.kind) {
     case FaultKind::stop: if (same_life) process.resume_from_stop(); break;
-    case FaultKind::suspend: if (same_life) process.resume_from_suspend(); break;
+    case FaultKind::suspend:
+      if (same_life && fault.halts_wall_clock) process.resume_wall_clock();
+      if (same_life) process.resume_from_suspend();
+      break;
     case FaultKind::crash:
     case FaultKind::restart:
     case FaultKind::power_loss:

@@ -5,8 +5,8 @@
 // starts at 200 ms, doubles up to 120 s and gives up after 15 tries), and what was sent after it on the same
 // connection waits behind it. A cut link loses every segment while it is cut, so a request into a partition
 // arrives some time after the partition heals, unless nobody sends it any more. A client that gives up on a
-// request closes that connection; its next request travels on a new one and may overtake the old, which the
-// network still delivers. With datagrams there is no order, no retransmission, and duplicates are possible.
+// request closes that connection; its next request travels on a new one and may overtake the old, which is
+// retransmitted up to 8 times. With datagrams there is no order, no retransmission, and duplicates are possible.
 //
 // A packet that has left when a link is cut still arrives. A message to a process that is down, or that went
 // down since the message was sent, disappears.
@@ -162,6 +162,13 @@ class Network {
   }
   /// Closed as well, and what has not left yet is gone.
   void drop(ConnectionIndex connection) { close(connection, Closed::dropped); }
+  /// As drop(), and until a message gets through, it is retransmitted at the times of a SYN.
+  void connect_again(ConnectionIndex connection);
+  /// Whether a message of this connection was lost and waits to be retransmitted.
+  bool is_retransmitting(ConnectionIndex connection) const {
+    const std::unique_ptr<SlowWire>& slow = slow_[std::size_t{connection} * 2];
+    return slow != nullptr && !slow->queue.empty();
+  }
   /// A server closes its clients' connections: a request that is still under way comes back without an answer.
   void refuse_requests_to(ProcessId server);
   /// A process died or came back: its connections are gone, and what is under way to it is lost. What its system had
@@ -201,6 +208,7 @@ class Network {
     std::deque<MessageHandle> queue;  // head: being retransmitted; the others wait behind it
     LinkState* state = nullptr;
     bool reset = false;               // the receiver has given the connection up: the next message finds out
+    bool is_connecting = false;       // see connect_again()
   };
   struct Listener {  // a client that hears of deaths
     ServerDeath death;
@@ -219,6 +227,8 @@ class Network {
 
   static constexpr MessageHandle none = ~MessageHandle{0};
   static constexpr int retransmissions_max = 15;
+  /// Of a closed socket: the last one is 51 s after the first transmission. Source: Linux, tcp(7), tcp_orphan_retries.
+  static constexpr int orphan_retransmissions_max = 8;
   static_assert(sizeof(Wire) == 64);
   bool is_down(ProcessId process) const { return incarnations_[process.value] % 2 != 0; }
   /// Where the messages of a wire come from: where those of the other direction go.
@@ -292,6 +302,7 @@ class Network {
   };
   void orphan_all(std::size_t index, Closed how);
   void never_sent(MessageHandle orphan);
+  void give_up(MessageHandle orphan);
   void lose_orphans_of(ProcessId process);
   std::vector<MessageHandle> in_use() const;
   void close(ConnectionIndex connection, Closed how);

@@ -11,12 +11,19 @@ void Network::close(ConnectionIndex connection, Closed how) {
   for (std::size_t index : {connection * 2, connection * 2 + 1}) {
     if (slow_[index]) {
       orphan_all(index, wires_[index].established ? how : Closed::dropped);
-      slow_[index]->reset = false;
+      slow_[index]->reset = slow_[index]->is_connecting = false;
     }
     wires_[index].last_arrival = TrueTime();
     wires_[index].established = !rules_.handshake || index % 2 == 1;
     refresh(index);
   }
+}
+
+void Network::connect_again(ConnectionIndex connection) {
+  drop(connection);
+  Wire& wire = wires_[std::size_t{connection} * 2];
+  slow_of(wire).is_connecting = true;
+  wire.plain = false;
 }
 
 /// The closing client's system goes on with what it had accepted, in its order: each orphan leads to the next.

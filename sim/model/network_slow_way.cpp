@@ -5,6 +5,12 @@
 #include <utility>
 
 namespace lockstep {
+namespace {
+
+/// At 1, 2, 3, 4, 5, 7, 11 and 19 s. Source: Linux 6.5, ip-sysctl.rst, tcp_syn_linear_timeouts.
+Duration syn_timeout(int lost) { return Duration(1s) * (std::int64_t{1} << std::max(lost - 5, 0)); }
+
+}  // namespace
 
 void Network::transmit_slow(MessageHandle handle) {
   Message& message = messages_[handle];
@@ -24,6 +30,7 @@ void Network::transmit_now(MessageHandle handle) {
   SlowWire& slow = slow_of(wire);
   LinkState& link = *slow.state;
   if (message.unsent) return never_sent(handle);
+  if (message.orphan && message.attempts > orphan_retransmissions_max) return give_up(handle);
   if (slow.reset && message.fate == Fate::arrives) {
     slow.reset = false;
     message.fate = Fate::refused;
@@ -72,6 +79,7 @@ void Network::transmit_now(MessageHandle handle) {
   }
   arrive_after(handle, wire, delay, kind_of(message));
   if (message.orphan) return follow(handle);
+  slow.is_connecting = false;
   if (slow.queue.empty()) return refresh(static_cast<std::size_t>(&wire - wires_.data()));
   if (slow.queue.front() == handle) head_is_through(wire);
 }
@@ -87,6 +95,21 @@ void Network::never_sent(MessageHandle orphan) {
   const MessageHandle next = std::exchange(messages_[orphan].next, none);
   lose(orphan);
   if (next != none) never_sent(next);
+}
+
+/// The system forgets a closed socket. A server that waits to hear of its end is left to its keep-alives.
+void Network::give_up(MessageHandle orphan) {
+  for (MessageHandle next = orphan; next != none;) {
+    const MessageHandle handle = next;
+    Message& message = messages_[handle];
+    next = std::exchange(message.next, none);
+    if (message.fate != Fate::closes) {
+      lose(handle);
+      continue;
+    }
+    message.request.version = static_cast<std::int64_t>(ConnectionEnd::timed_out);
+    simulator_->post(simulator_->now() + keep_alives_.at(receiver(message)), request_kind_, handle);
+  }
 }
 
 bool Network::lost(Wire& wire, double extra) {
@@ -115,12 +138,14 @@ void Network::transmission_lost(MessageHandle handle, Wire& wire) {
     if (head) head_is_through(wire);
     return;
   }
+  if (message.orphan && message.attempts >= orphan_retransmissions_max) return give_up(handle);
   ++message.attempts;
   const bool connecting = !wire.established && !message.orphan;
   if (connecting) connecting_since_.try_emplace(handle, simulator_->now());
-  // RFC 6298: the first retry of a SYN comes after one second, of data after the retransmission timeout.
-  const Duration first = connecting ? Duration(1s) : rules_.retransmission_timeout;
-  const Duration wait = std::min<Duration>(first * (std::int64_t{1} << (message.attempts - 1)), 120s);
+  const bool is_syn = connecting || (slow.is_connecting && !message.orphan);
+  const Duration wait = std::min<Duration>(
+      is_syn ? syn_timeout(message.attempts) : rules_.retransmission_timeout * (std::int64_t{1} << (message.attempts - 1)),
+      120s);
   TrueTime next = simulator_->now() + wait;
   if (connecting) next = std::min(next, connecting_since_.at(handle) + rules_.connection_timeout);
   if (message.fate != Fate::closes)

@@ -2,7 +2,28 @@
 
 #include <algorithm>
 
+#include "sim/kernel/sleep.hpp"
+
 namespace lockstep {
+namespace {
+
+/// `co_await` it last: within this instant the process is gone, and this coroutine with it. A coroutine cannot destroy its
+/// own frame, so that an event does it.
+class End : public Waiter {
+ public:
+  explicit End(Process& process) : Waiter(process.strand(), &End::due), process_(&process) {}
+  bool await_ready() const noexcept { return false; }
+  void await_suspend(std::coroutine_handle<>) { strand().simulator().arm(*this, Duration(0)); }
+  void await_resume() const noexcept {}
+
+ private:
+  static void due(Waiter& waiter) { static_cast<End&>(waiter).process_->crash(Ending::shutdown); }
+  Process* process_;
+};
+
+Task<void> end_process(Process* process) { co_await End(*process); }
+
+}  // namespace
 
 Process::Process(Simulator& simulator, Recorder& recorder, ProcessId id, const ClockStart& clocks)
     : recorder_(&recorder),
@@ -53,6 +74,20 @@ void Process::resume_from_suspend() {
   go_on();
 }
 
+void Process::halt_wall_clock() {
+  if (!alive_) return;
+  ++wall_halts_;
+  restart_lines(Duration(0));
+}
+
+void Process::resume_wall_clock() {
+  if (wall_halts_ == 0) return;
+  --wall_halts_;
+  restart_lines(Duration(0));
+}
+
+void Process::exit_gracefully() { strand_.spawn(end_process(this)); }
+
 void Process::halt() {
   if (stops_++ != 0 || !strand_.running()) return;  // already halted, or about to go on and told not to
   strand_.stop();
@@ -70,6 +105,7 @@ void Process::go_on() {
 
 void Process::slow(double factor) {
   slowness_ = factor;
+  Work::change_speed(strand_);
   record(FactKind::slowed, static_cast<std::int64_t>(factor * 1000.0));
   on_slow();
 }
@@ -82,7 +118,7 @@ void Process::crash(Ending how) {
   record(FactKind::crashed, static_cast<std::int64_t>(how));
   stops_ = 0;
   if (suspends_ != 0) {
-    suspends_ = 0;
+    suspends_ = wall_halts_ = 0;
     restart_lines(Duration(0));
   }
   on_crash(how);
@@ -118,14 +154,17 @@ void Process::end_drift(bool wall, bool monotonic) {
 
 void Process::restart_lines(Duration wall_step) {
   const TrueTime now = simulator().now();
-  const RatePpb monotonic_rate = suspends_ > 0 ? ClockSegment::rate_min : monotonic_rate_;
+  const auto slewed = [this](RatePpb rate, bool is_halted) {
+    return is_halted ? ClockSegment::rate_min : std::clamp(rate + slew_rate_, ClockSegment::rate_min, ClockSegment::rate_max);
+  };
+  const RatePpb monotonic_rate = slewed(monotonic_rate_, suspends_ > 0);
   if (monotonic_rate != strand_.clock().rate()) {
     const Duration reading = strand_.clock_now();
     strand_.set_clock(ClockSegment(now, reading, monotonic_rate));
     recorder_->record(
         {.kind = FactKind::monotonic_clock_set, .process = id_, .value = reading.count(), .extra = monotonic_rate});
   }
-  const RatePpb wall_rate = std::clamp(wall_rate_ + slew_rate_, ClockSegment::rate_min, ClockSegment::rate_max);
+  const RatePpb wall_rate = slewed(wall_rate_, wall_halts_ > 0);
   if (wall_step != Duration(0) || wall_rate != wall_.rate()) {
     wall_ = ClockSegment(now, wall_.read(now) + wall_step, wall_rate);
     recorder_->record({.kind = FactKind::wall_clock_set,

@@ -1,8 +1,8 @@
 // A process: one line of execution, two clocks of its own, and what can befall it.
 //
 // Stopped (garbage collection, SIGSTOP): no code runs, both clocks run on, packets queue. Suspended (a frozen
-// virtual machine): the monotonic clock stands still as well; the wall clock is taken to be set right by the
-// host when the machine goes on. Slowed: every local step takes k times as long. Crashed: what it held in
+// virtual machine): the monotonic clock stands still as well, and so may the wall clock, unless the host sets it
+// right when the machine goes on. Slowed: every local step takes k times as long. Crashed: what it held in
 // memory is gone and nothing of it runs afterwards, until a restart. Stops nest: two overlapping pauses end
 // with the later one.
 #pragma once
@@ -60,9 +60,12 @@ class Process {
   /// Ends one stop or one suspend.
   void resume_from_stop();
   void resume_from_suspend();
-  /// Every local step takes `factor` times as long from now on; 1 is normal.
+  /// Around a suspension in which the wall clock stands still too. It stays behind by that much.
+  void halt_wall_clock();
+  void resume_wall_clock();
+  /// Every local step takes `factor` times as long from now on, also the rest of one that is under way; 1 is normal.
   void slow(double factor);
-  double slowness() const { return slowness_; }
+  const double& slowness() const { return slowness_; }
   /// The length that a local step of this length takes at the present slowness.
   Duration stretched(Duration length) const {
     if (slowness_ == 1.0) [[likely]] return length;
@@ -71,6 +74,8 @@ class Process {
   void crash(Ending how = Ending::kill);
   /// It is told to end (SIGTERM). Whoever has something to do first is still alive afterwards, and ends by itself.
   virtual void shut_down() { crash(Ending::shutdown); }
+  /// It has done what it had to after shut_down(), and is gone within this instant.
+  void exit_gracefully();
   /// `data_kept`: its memory comes back as it was, or is gone; nothing: as far as its own disk has it.
   void restart(std::optional<bool> data_kept);
   /// When it went down last.
@@ -78,7 +83,7 @@ class Process {
 
   /// The wall clock jumps by `by`.
   void step_wall_clock(Duration by);
-  /// The wall clock runs faster or slower by `rate` from now on (0 ends it).
+  /// Both clocks run faster or slower by `rate` from now on (0 ends it). Source: Linux, clock_gettime(2), CLOCK_MONOTONIC.
   void slew_wall_clock(RatePpb rate);
   void set_drift(RatePpb rate, bool wall, bool monotonic);
   /// Back to the drift of the start.
@@ -103,6 +108,7 @@ class Process {
   ProcessId id_;
   int stops_ = 0;     // stops and suspensions in force
   int suspends_ = 0;  // suspensions in force
+  int wall_halts_ = 0;
   double slowness_ = 1.0;
   RatePpb wall_rate_, monotonic_rate_, slew_rate_ = 0;
   RatePpb wall_rate_of_start_, monotonic_rate_of_start_;

@@ -329,6 +329,26 @@ void Server::close_client_connections() {
 
 // What can befall it -------------------------------------------------------------------------------------
 
+void Server::shut_down() {
+  if (alive() && !service_->delays_shutdown()) crash(Ending::shutdown);
+}
+
+void Server::on_slow() {
+  const double change = slowness() / std::exchange(last_slowness_, slowness());
+  stretch_ = service_factor_ * slowness();
+  if (current_ == none || waits_ || change == 1.0) return;
+  const auto changed = [change](Duration left) {
+    return Duration(static_cast<std::int64_t>(static_cast<double>(left.count()) * change));
+  };
+  if (!strand().running()) {
+    left_ = changed(left_);
+    return;
+  }
+  on_stop();
+  post_end(changed(left_));
+  if (!incoming_.empty()) interrupt();
+}
+
 void Server::on_stop() {
   interrupted_ = no_epoch;
   if (current_ == none || waits_) return;

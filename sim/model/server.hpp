@@ -37,6 +37,9 @@ class Server : public Process, public Endpoint, public ServerMessageReceiver {
   void send(ProcessId to, std::unique_ptr<ServerMessage> message) { connections_->send(id(), to, std::move(message)); }
   /// Gives up the connection that messages to `to` travel on; what has not got through is lost.
   void reopen(ProcessId to) { connections_->reopen(id(), to); }
+  /// See ServerConnections::reconnect.
+  void reconnect(ProcessId to) { connections_->reconnect(id(), to); }
+  bool is_retransmitting(ProcessId to) const { return connections_->is_retransmitting(id(), to); }
   /// It has asked another server and does nothing else until that one answers (MIGRATE): requests and messages wait, all
   /// but the one that its service awaits. Needs: a message is being read, so that no command is under way.
   void wait();
@@ -65,13 +68,14 @@ class Server : public Process, public Endpoint, public ServerMessageReceiver {
   void receive_server_message(ProcessId from, std::unique_ptr<ServerMessage> message) override;
   void connection_failed(MessageHandle) override {}
   void client_gone(ProcessId client, MessageId next, ConnectionEnd how) override;
+  void shut_down() override;
   /// The event at the end of a service.
   void service_ended(std::uint32_t epoch);
 
   /// Every service takes `factor` times as long, beside the slowness of the whole process.
   void slow_service(double factor) {
     service_factor_ = factor;
-    on_slow();
+    stretch_ = service_factor_ * slowness();
   }
 
   /// A command that takes `length` by itself (KEYS *, a big DEL) is next: the others wait behind it.
@@ -126,7 +130,7 @@ class Server : public Process, public Endpoint, public ServerMessageReceiver {
   void post_end(Duration length);
   void count_queue();
   void on_stop() override;
-  void on_slow() override { stretch_ = service_factor_ * slowness(); }
+  void on_slow() override;
   void on_resume() override;
   void on_crash(Ending how) override;
   void on_restart(std::optional<bool> data_kept) override;
@@ -154,6 +158,7 @@ class Server : public Process, public Endpoint, public ServerMessageReceiver {
   OperationSet reads_;  // of its service
 
   double service_factor_ = 1.0;  // its part that is not the process's slowness
+  double last_slowness_ = 1.0;
   Duration left_{0};  // of the current service, while stopped
   MessageHandle unsent_ = none;  // a reply that is ready, while stopped
   Reply unsent_reply_{};

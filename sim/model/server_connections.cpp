@@ -26,6 +26,18 @@ void ServerConnections::reopen(ProcessId from, ProcessId to) {
   if (const auto found = connections_.find({from, to}); found != connections_.end()) network_->drop(found->second);
 }
 
+void ServerConnections::reconnect(ProcessId from, ProcessId to) {
+  const auto [at, added] = connections_.try_emplace({from, to});
+  if (added) at->second = network_->connect_stream(from, to, *this);
+  network_->connect_again(at->second);
+  reconnecting_.emplace(from, to);
+}
+
+bool ServerConnections::is_retransmitting(ProcessId from, ProcessId to) const {
+  const auto found = connections_.find({from, to});
+  return found != connections_.end() && network_->is_retransmitting(found->second);
+}
+
 std::unique_ptr<ServerMessage> ServerConnections::take(MessageHandle handle) {
   network_->free(handle);
   return std::move(payloads_[handle]);
@@ -34,6 +46,9 @@ std::unique_ptr<ServerMessage> ServerConnections::take(MessageHandle handle) {
 void ServerConnections::receive(MessageHandle handle) {
   const Message& message = network_->at(handle);
   const ProcessId from = network_->sender(message), to = network_->receiver(message);
+  // Answers take the new connection, and do not wait behind those that the old one still retransmits.
+  if (!reconnecting_.empty() && reconnecting_.erase({from, to}) != 0 && is_retransmitting(to, from))
+    network_->abandon(connections_.at({to, from}));
   std::unique_ptr<ServerMessage> payload = take(handle);
   if (to.value < receivers_.size() && receivers_[to.value] != nullptr)
     receivers_[to.value]->receive_server_message(from, std::move(payload));

@@ -7,6 +7,7 @@
 
 #include <map>
 #include <memory>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -25,6 +26,9 @@ class ServerConnections : public Endpoint {
   void send(ProcessId from, ProcessId to, std::unique_ptr<ServerMessage> message);
   /// The sender gives its connection up and will open another: what has not got through by now never will.
   void reopen(ProcessId from, ProcessId to);
+  /// The same, for a connection that also carries the answers of `to`. It is opened with the timeouts of a SYN.
+  void reconnect(ProcessId from, ProcessId to);
+  bool is_retransmitting(ProcessId from, ProcessId to) const;
 
   void receive(MessageHandle handle) override;
   void connection_failed(MessageHandle handle) override;
@@ -36,6 +40,7 @@ class ServerConnections : public Endpoint {
   std::vector<ServerMessageReceiver*> receivers_;                                  // by process number
   std::map<std::pair<ProcessId, ProcessId>, ConnectionIndex> connections_;
   std::vector<std::unique_ptr<ServerMessage>> payloads_;                              // by message handle
+  std::set<std::pair<ProcessId, ProcessId>> reconnecting_;  // until the first message arrives
 };
 
 }  // namespace lockstep

@@ -40,6 +40,9 @@ class Service {
   /// peers hear of.
   virtual void crashed(Ending /*how*/) {}
 
+  /// SIGTERM. True: it has something to do first, and calls Process::exit_gracefully() then.
+  virtual bool delays_shutdown() { return false; }
+
   /// Whether it takes itself for the leader or the master of its group. One that is alone does.
   virtual bool leads() const { return true; }
 

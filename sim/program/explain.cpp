@@ -138,6 +138,7 @@ std::string explanation_page(const Console& console, const Explanation& explanat
                         explanation.timing,
                         has_faults ? "Each run changed the time, length or target of at most one fault. " : "",
                         has_faults ? "A longer, different or additional fault" : "A fault")));
+  page.paragraph(budget_text(explanation));
   const Bounds& bounds = chosen.scenario.bounds;
   for (const auto& [check, bound] :
        {std::pair(Check::stuck_lock, bounds.stuck_lock), {Check::starvation, bounds.starvation}})

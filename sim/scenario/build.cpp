@@ -400,7 +400,8 @@ Fault BuiltWorld::Parts::resolve(const FaultSpec& spec) {
               .data_kept = spec.data_kept,
               .name = spec.name,
               .aim = spec.aim,
-              .one_way = spec.one_way};
+              .one_way = spec.one_way,
+              .halts_wall_clock = spec.halts_wall_clock};
   if (spec.aim != FaultAim::none && !spec.groups.empty()) {
     for (const std::string& name : spec.groups.front()) fault.processes.push_back(processes.at(name));
     for (const std::string& name : spec.groups.back()) fault.peers.push_back(processes.at(name));

@@ -274,7 +274,7 @@ Task<void> ClientProgram::work(Client& client, Duration length) {
     const Duration whole = client.stretched(length);
     const MonotonicTime began = client.monotonic_now();
     const Duration stopped = client.strand().stopped_for();
-    co_await memory_->work.sleep_for(client.strand(), std::min(whole, left));
+    co_await client.process().interruptible_work().sleep_for(client.strand(), std::min(whole, left));
     const Duration done = client.monotonic_now() - began - (client.strand().stopped_for() - stopped);
     if (done >= whole) break;
     length -= whole == length ? done

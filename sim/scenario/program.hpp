@@ -107,7 +107,6 @@ class ClientProgram final : private LeaseHolder {
     std::vector<std::unique_ptr<Held>> held;  // in the order of acquisition
     std::vector<std::unique_ptr<Held>> free;  // for the next ones: who acquires again and again allocates nothing
     std::vector<LastRead> reads;
-    Waker work;  // it is given up when a lease is over
     MonotonicTime timer = MonotonicTime::max();  // when the present sleep step is due
     Duration paused_before_timer{0};             // how long the process had been paused when that step began
     bool was_turned_away = false;  // by the store, since the present job began

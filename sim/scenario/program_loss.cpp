@@ -74,7 +74,7 @@ void ClientProgram::lose(Resource lock, bool leaves) {
     record(client, FactKind::extension_failed, held, Outcome::no);
     if (leaves) signal_loss(held);
   }
-  memory_->work.wake();
+  client.process().interruptible_work().wake();
 }
 
 void ClientProgram::signal_loss(Held& held) {
@@ -124,7 +124,7 @@ void ClientProgram::abandon(Client& client, Held& held) {
     if (is_nested && other->granted && !std::exchange(other->abandoned, true))
       record(client, FactKind::lease_abandoned, *other);
   }
-  memory_->work.wake();
+  client.process().interruptible_work().wake();
 }
 
 }  // namespace lockstep

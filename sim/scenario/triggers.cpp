@@ -56,6 +56,8 @@ Trigger unbound_trigger(const TriggerSpec& when, const ServiceWords* service) {
   if (when.operation != no_operation) trigger.command = name_of(when.operation);
   if (when.command == any_write) trigger.operations = store::op::writes;
   if (service == nullptr || trigger.command.empty()) return trigger;
+  if (when.operation == no_operation)
+    for (const Operation operation : operations_of_command(when.command, *service)) trigger.operations.add(operation);
   // "get master" is no GET.
   const bool is_phrase = trigger.command.find(' ') != std::string::npos && trigger.command.back() >= 'a';
   for (const OperationWords& own : service->operations) {

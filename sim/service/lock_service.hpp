@@ -60,6 +60,8 @@ struct Demands {
     std::string lock;                ///< if it is aimed at one
   };
   std::vector<FaultOnNodes> faults;  ///< those of the service's own
+  bool needs_aof = false;            ///< on each node that grants locks (/algorithm/waitaof)
+  std::int64_t aof_replicas = 0;     ///< and on so many of its replicas
 };
 
 /// Where a service says what does not fit together. A pointer names a value of the file, such as "/nodes/names/0".

@@ -24,7 +24,11 @@ struct OwnFault {
   /// `lock`: see `to`.
   std::shared_ptr<const ServiceFault> (*make)(const Values& own, Resource lock) = nullptr;
   double (*events_per_second)(const Values& own) = nullptr;  ///< roughly, that it causes on each node; nullptr: hardly any
-  std::string_view searched = "{}";  ///< its further keys as a search sets them, in JSON
+  std::string_view searched = "{}";  ///< its further keys as a search sets them, in JSON; empty: no search injects it
+  std::string_view on = {};  ///< as `to`, but {"on": ..} names any nodes, and all by default
+  bool is_instant = false;   ///< it takes no "for"
+
+  bool names_lock() const { return !to.empty() || !on.empty(); }
 };
 
 }  // namespace lockstep

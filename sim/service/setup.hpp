@@ -8,12 +8,15 @@
 
 namespace lockstep {
 
-/// From few to many.
 enum class Servers : std::uint8_t {
   one,
   replica,  ///< one, and others that take over when it is gone
-  five      ///< that know nothing of each other: for locks that ask a majority
+  five,     ///< that know nothing of each other: for locks that ask a majority
+  three     ///< likewise
 };
+
+/// How many nodes that know nothing of each other these are; 0: they are one, or a group.
+constexpr int independent_nodes(Servers servers) { return servers == Servers::five ? 5 : servers == Servers::three ? 3 : 0; }
 
 /// How a lock service stands on such servers.
 struct Setup {

@@ -47,7 +47,8 @@
 //   key_set              server     client     resource, token: the new value, value: deadline in ns of the server's
 //                                              wall clock (-1: no expiry), extra: the token it overwrote (0: none)
 //   key_retimed          server     client     resource, token: the record's value, value: the new deadline
-//   key_deleted          server     client     resource, token: the value that was deleted
+//   key_deleted          server     client     resource, token: the value that was deleted; without a peer, value: 1 an
+//                                              operator asked for it
 //   key_expired          server     -          resource, token: the value found to be past its deadline
 //   key_evicted          server     -          resource, token: removed to make room; value: bytes in use, extra: limit
 //   key_lost             server     -          resource, token: the disk that it came back from does not have it
@@ -218,5 +219,7 @@ static_assert(std::is_trivially_copyable_v<Fact>);
 inline constexpr std::int64_t never_ends = INT64_MAX;
 /// `value` of a `key_set` fact without expiry.
 inline constexpr std::int64_t no_deadline = -1;
+
+inline bool is_by_operator(const Fact& fact) { return fact.kind == FactKind::key_deleted && !fact.peer && fact.value == 1; }
 
 }  // namespace lockstep

@@ -84,8 +84,7 @@ std::vector<FaultBar> fault_bars(const Json& scenario, const picture::Recording&
     if (word == nullptr || word->target == FaultTarget::lock) continue;
     FaultBar bar{.index = index, .length = duration_at(fault, "for")};
     if (fault.contains("for") && !bar.length) continue;
-    bar.is_instant =
-        word->kind == FaultKind::step_clock || word->kind == FaultKind::slew_clock || word->kind == FaultKind::restart;
+    bar.is_instant = is_instant(word->kind);
     const Json target = word->target == FaultTarget::link ? Json("") : fault[std::string(word->name)];
     for (const Json& process : target) {  // a single name iterates over itself
       if (!process.is_string()) continue;

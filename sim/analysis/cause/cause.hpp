@@ -32,6 +32,7 @@ enum class Mechanism : std::uint8_t {
   session_ended,
   lost_in_restart,
   evicted,
+  deleted_by_operator,
   failover,
   foreign_delete,
   foreign_overwrite,

@@ -89,6 +89,10 @@ class KeyLoss {
     const bool by_client = run_.has_role(key.ended_by, Role::client);
     switch (key.end) {
       case KeyLease::End::deleted:
+        for (const Fact* deletion : run_.events(FactKind::key_deleted, {key.life.end, key.life.end}))
+          if (is_by_operator(*deletion) && deletion->process == key.node && deletion->resource == key.resource)
+            return Cause{Mechanism::deleted_by_operator,
+                         {end_of(key, "an operator deleted {whom}'s key on {group} at {at}")}};
         if (!key.ended_by) return restart(key);
         if (!by_client) return std::nullopt;
         if (key.ended_by == first_.client) return own_delete(key);

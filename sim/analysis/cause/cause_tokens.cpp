@@ -40,7 +40,9 @@ std::optional<Cause> counter_loss(const CauseIndex& run, const Fact* draw, TimeS
           {FactKind::key_deleted, "the token counter {resource} was deleted on {who} at {at}"}})
       for (const Fact* end : run.events(kind, {window.begin, draw->at}))
         if (end->resource == draw->resource && (kind == FactKind::key_evicted || end->process == draw->process))
-          return Cause{kind == FactKind::key_evicted ? Mechanism::evicted : Mechanism::unordered_tokens,
+          return Cause{kind == FactKind::key_evicted ? Mechanism::evicted
+                       : is_by_operator(*end)        ? Mechanism::deleted_by_operator
+                                                     : Mechanism::unordered_tokens,
                        {{.pattern = words, .who = end->process, .at = end->at, .resource = end->resource}}};
   for (const Fact* promotion : run.events(FactKind::role_changed, window))
     if (promotion->value == 1 && draw != nullptr && draw->process == promotion->process) {

@@ -27,6 +27,7 @@ std::string_view name_of(Mechanism mechanism) {
       "session_ended",
       "lost_in_restart",
       "evicted",
+      "deleted_by_operator",
       "failover",
       "foreign_delete",
       "foreign_overwrite",

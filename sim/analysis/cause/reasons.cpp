@@ -39,6 +39,9 @@ std::string_view general_reason(Mechanism mechanism, bool is_wait, bool is_token
                        : "A restart lost the holder's key";
     case evicted:
       return is_token ? "A server evicted the counter of the fencing tokens" : "A server evicted the holder's key";
+    case deleted_by_operator:
+      return is_token ? "An operator deleted the counter of the fencing tokens"
+                      : "An operator deleted the holder's key";
     case failover:
       return is_token ? "A failover lost the latest fencing token"
                       : "After a failover, the old and the new master disagreed about the lock";

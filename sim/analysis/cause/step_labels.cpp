@@ -64,6 +64,7 @@ class EventLabel {
       case FactKind::key_retimed:
         return (is_by_client() ? peer_ + ' ' : "") + "renews " + old_key();
       case FactKind::key_deleted:
+        if (is_by_operator(fact_)) return "an operator deletes " + old_key();
         return is_by_client() ? peer_ + " deletes " + old_key() : old_key() + " is gone";
       case FactKind::key_expired:
         return old_key() + " has expired";

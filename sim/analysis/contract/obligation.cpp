@@ -55,7 +55,8 @@ const ObligationWords& row_of(Obligation obligation) {
 
 bool has_lost_data(const Run& run) {
   return std::any_of(run.trace.facts().begin(), run.trace.facts().end(), [](const Fact& fact) {
-    return fact.kind == FactKind::memory_lost || fact.kind == FactKind::key_lost || fact.kind == FactKind::key_evicted;
+    return fact.kind == FactKind::memory_lost || fact.kind == FactKind::key_lost ||
+           fact.kind == FactKind::key_evicted || is_by_operator(fact);
   });
 }
 

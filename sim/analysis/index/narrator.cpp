@@ -157,7 +157,7 @@ std::string Narrator::key_phrase(const Fact& fact) const {
                        fact.peer ? fmt::format(" for {}", trace_.name_of(fact.peer)) : std::string(), until);
   if (fact.kind == FactKind::key_deleted)
     return fmt::format(fmt::runtime(deletes_), fmt::format("{} = {}", key, token)) +
-           (fact.peer ? fmt::format(" for {}", trace_.name_of(fact.peer)) : "");
+           (fact.peer ? fmt::format(" for {}", trace_.name_of(fact.peer)) : is_by_operator(fact) ? " for an operator" : "");
   return fmt::format("finds {} = {} expired", key, token);
 }
 

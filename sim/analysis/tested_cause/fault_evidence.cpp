@@ -88,8 +88,9 @@ void word_pause(const CauseIndex& run, const FaultSpec& spec, Evidence& evidence
       evidence.until = std::min(evidence.until, crash->at);
     }
   }
-  evidence.pattern = spec.kind == FaultKind::stop
-                         ? "{group} {was} paused from {at} to {until}"
+  evidence.pattern = spec.kind == FaultKind::stop ? "{group} {was} paused from {at} to {until}"
+                     : spec.halts_wall_clock
+                         ? "{group} {was} suspended from {at} to {until}, with both clocks stopped"
                          : "{group} {was} suspended from {at} to {until}, with the monotonic clock stopped";
 }
 
@@ -154,6 +155,13 @@ Evidence fault_evidence(const CauseIndex& run, const FaultSpec& spec, const Faul
       evidence.length = std::chrono::abs(spec.by);
       evidence.event = FactKind::wall_clock_set;
       evidence.label = spec.by > 0s ? "clock jumps {length} ahead" : "clock jumps back by {length}";
+      evidence.who = fault.processes.front();
+      break;
+    case FaultKind::slew_clock:
+      evidence.pattern = "{group}'s clock was slewed, and ran {detail} from {at} to {until}";
+      evidence.detail = fmt::format("{:.3g} % {}", std::abs(spec.ppm) / 1e4, spec.by > 0s ? "fast" : "slow");
+      evidence.event = FactKind::wall_clock_set;
+      evidence.label = "clock is slewed: {detail}";
       evidence.who = fault.processes.front();
       break;
     case FaultKind::drift:

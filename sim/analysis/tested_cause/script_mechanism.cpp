@@ -162,8 +162,8 @@ Mechanism script_mechanism(const CauseIndex& run, const Violation& violation, st
                            Mechanism inferred) {
   using enum Mechanism;
   // These are read from events of the program, the store or the servers.
-  for (const Mechanism direct :
-       {without_lock, unprotected_access, delayed_write, slow_store, evicted, failover, key_restored})
+  for (const Mechanism direct : {without_lock, unprotected_access, delayed_write, slow_store, evicted,
+                                 deleted_by_operator, failover, key_restored})
     if (inferred == direct) return inferred;
   ScriptMechanism observed(run, violation, wrong_clocks);
   if (violation.check == Check::token_order && inferred == unordered_tokens) return observed.of_token_order();

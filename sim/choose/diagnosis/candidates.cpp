@@ -284,7 +284,9 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
      .usual_size = 1min,
      .condition = "a lock server's clock jumps over {size} ahead",
      .look_for = "A step by NTP or a resumed VM in the server's system log.",
-     .fix = "Let NTP slew that clock, not step it."},
+     .fix =
+         "Let NTP slew that clock, not step it, and cap the rate: \"maxslewrate 5000\" in chrony.conf is the most that "
+         "Redlock's 1 % allowance covers."},
     {.symptom = ran_twice,
      .name = "same_id",
      .signs = "together overlap restart",
@@ -503,7 +505,9 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
      .usual_size = 1min,
      .condition = "a lock server's clock jumps over {size} ahead",
      .look_for = "A step by NTP or a resumed VM in the server's system log.",
-     .fix = "Let NTP slew that clock, not step it."},
+     .fix =
+         "Let NTP slew that clock, not step it, and cap the rate: \"maxslewrate 5000\" in chrony.conf is the most that "
+         "Redlock's 1 % allowance covers."},
 });
 
 }  // namespace

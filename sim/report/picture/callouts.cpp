@@ -121,9 +121,10 @@ class CalloutFinder {
       const TimeSpan now{fact.at, fact.at};
       if (fact.kind == FactKind::role_changed && fact.value == 1 && fact.at > TrueTime())
         add_fault(fact.process, now, "master", "promoted to master");
-      if (fact.kind != FactKind::key_evicted && fact.kind != FactKind::key_lost) continue;
+      if (fact.kind != FactKind::key_evicted && fact.kind != FactKind::key_lost && !is_by_operator(fact)) continue;
       if (std::find(story_.locks.begin(), story_.locks.end(), fact.resource) == story_.locks.end()) continue;
       if (fact.kind == FactKind::key_evicted) add_fault(fact.process, now, "evict", "evicts the key");
+      if (is_by_operator(fact)) add_fault(fact.process, now, "delete", "an operator deletes the key");
       if (fact.kind == FactKind::key_lost) add_fault(fact.process, now, "not on disk", "key not on disk");
     }
     for (const exports::KeyLease& key : story_.keys) {

@@ -12,6 +12,13 @@
 namespace lockstep::reading {
 namespace {
 
+void add_demands(const LockOptions& options, Demands& demands) {
+  if (options.wait) demands.confirmations = std::max(demands.confirmations, options.wait->replicas);
+  if (!options.wait_aof) return;
+  demands.needs_aof |= options.wait_aof->local;
+  demands.aof_replicas = std::max(demands.aof_replicas, options.wait_aof->replicas);
+}
+
 /// How clients find the node for a lock is the service's business.
 void read_place(ObjectCursor& object, Reading& reading) {
   const auto at = object.take("place");
@@ -88,8 +95,7 @@ void read_own_algorithm(const Reading::OwnAlgorithm& own, Reading& reading) {
     options.extension.reset();
     options.renewal = algorithm->defaults.renewal;
   }
-  if (options.wait)
-    reading.demands.confirmations = std::max(reading.demands.confirmations, options.wait->replicas);
+  add_demands(options, reading.demands);
   for (std::size_t i = 0; i < own.count; ++i) scenario.clients[own.first + i].algorithm = options;
 }
 
@@ -124,7 +130,7 @@ void read_common_algorithm(ObjectCursor& root, Reading& reading) {
   read_settings(object, algorithm != nullptr ? algorithm->settings : lock_settings, &options, reading);
   if (algorithm != nullptr && !says_timeout) derive_timeout(*algorithm, options);
   derive_renewal_interval(options);
-  if (options.wait) reading.demands.confirmations = options.wait->replicas;
+  add_demands(options, reading.demands);
   read_place(object, reading);
 }
 

@@ -36,7 +36,8 @@ void read_operation(const JsonCursor& at, const Reading& reading, TriggerSpec& t
     trigger.operation = *operation;
   else if (equal_ignoring_case(name, any_write))
     trigger.command = any_write;
-  else if (is_redis_command(name) && std::any_of(scenario.clients.begin(), scenario.clients.end(), has_users_lock))
+  else if (!operations_of_command(name, *service_of(scenario).words).empty() ||
+           (is_redis_command(name) && std::any_of(scenario.clients.begin(), scenario.clients.end(), has_users_lock)))
     trigger.command = name;
   else
     one_of(at, "an operation", operation_names());
@@ -77,7 +78,7 @@ TriggerSpec read_trigger(const JsonCursor& at, Reading& reading) {
   // What.
   std::vector<std::string> kinds;
   for (const TriggerWord& word : trigger_words()) kinds.emplace_back(word.name);
-  kinds.emplace_back("fact");
+  kinds.insert(kinds.end(), {"before_write", "fact"});
   const std::vector<std::string> present = object.present(kinds);
   if (present.size() != 1) {
     at.expected((present.empty() ? "one of " : "only one of ") + quoted_choice(kinds),
@@ -108,7 +109,13 @@ TriggerSpec read_trigger(const JsonCursor& at, Reading& reading) {
       }
     }
   }
-  if (by_fact) {
+  if (present[0] == "before_write") {
+    has_lock = true;
+    trigger.fact = FactKind::write_started;
+    const std::vector<std::string> registers(reading.registers.begin(), reading.registers.end());
+    trigger.resource = one_of(value, "the name of a register", registers).value_or("");
+    if (is_server) value.complain("never happens: only clients write, and " + quote(trigger.process) + " is none");
+  } else if (by_fact) {
     if (const auto fact = one_of(value, "an event kind", fact_names())) {
       for (const FactKind kind : all_fact_kinds())
         if (name_of(kind) == *fact) trigger.fact = kind;
@@ -273,6 +280,11 @@ std::vector<std::vector<std::string>> read_ends(const JsonCursor& at, FaultSpec&
 void read_lock_and_node(ObjectCursor& object, const OwnFault& own, FaultSpec& fault, const JsonCursor& lock,
                         const Reading& reading) {
   fault.lock = resolve_lock(lock, reading).value_or("");
+  if (!own.on.empty()) {
+    for (const NodeSpec& node : reading.scenario.nodes) fault.processes.push_back(node.name);
+    if (const auto on = object.take("on")) fault.processes = read_processes(*on, Roles::nodes, reading);
+    return;
+  }
   const auto to = object.take("to");
   if (!to) return object.missing("to", std::string(own.to));
   if (const auto name = resolve_one(*to, Roles::nodes, reading)) fault.processes = {*name};
@@ -282,7 +294,7 @@ void read_own(ObjectCursor& object, const OwnFault& own, FaultSpec& fault, const
   const LockService& service = service_of(reading.scenario);
   if (std::none_of(service.faults.begin(), service.faults.end(), [&](const OwnFault& one) { return &one == &own; }))
     value.complain("does not apply to nodes of " + std::string(service.name));
-  if (own.to.empty())
+  if (!own.names_lock())
     fault.processes = read_processes(value, Roles::nodes, reading);
   else
     read_lock_and_node(object, own, fault, value, reading);
@@ -323,8 +335,7 @@ void read_what(ObjectCursor& object, const FaultWord& word, FaultSpec& fault, Re
       read_own(object, *own_fault(word.kind), fault, value, reading);
       break;
   }
-  const bool instantaneous =
-      word.kind == FaultKind::restart || word.kind == FaultKind::step_clock || word.kind == FaultKind::slew_clock;
+  const bool instantaneous = is_instant(word.kind);
   const bool lasts = object.has("for");
   if (!instantaneous) {
     if (const auto at = object.take("for")) fault.lasts = read_distribution(*at, reading);
@@ -376,8 +387,10 @@ void read_what(ObjectCursor& object, const FaultWord& word, FaultSpec& fault, Re
     case FaultKind::slow_command:
       if (!lasts) object.missing("for", "how long the command takes");
       break;
-    case FaultKind::stop:
     case FaultKind::suspend:
+      if (const auto clock = object.take("clock")) fault.halts_wall_clock = clock->word({"monotonic", "both"}) == std::size_t{1};
+      break;
+    case FaultKind::stop:
     case FaultKind::partition:
     case FaultKind::loss:
     case FaultKind::stall:

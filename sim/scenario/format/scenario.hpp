@@ -229,6 +229,7 @@ struct FaultSpec {
   Values own;                                   ///< its settings
   /// With an aim, `processes` or the first group are those who may have that role when the fault begins.
   FaultAim aim = FaultAim::none;
+  bool halts_wall_clock = false;  ///< suspend
 
   bool has_rate_per_process() const { return rate && !processes.empty() && aim == FaultAim::none; }
 

@@ -343,6 +343,7 @@ void add_exclusions(Json& definitions) {
                                                                    one_required(kinds)};
   std::vector<std::string> triggers;
   for (const TriggerWord& word : trigger_words()) triggers.emplace_back(word.name);
+  triggers.emplace_back("before_write");
   triggers.emplace_back("fact");
   definitions[std::string(object_of(ObjectKind::trigger).name)].update(one_required(triggers));
   definitions[std::string(object_of(ObjectKind::algorithm).name)].update(one_required({"name", "lua"}));

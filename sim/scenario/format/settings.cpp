@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "algorithms/registry.hpp"
+#include "sim/services/list/services.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/scenario/format/client_defaults.hpp"
 #include "sim/input/units.hpp"
@@ -89,7 +90,7 @@ std::string words_of(const TriggerSpec& trigger) {
 }
 
 std::string words_of_targets(const FaultSpec& fault) {
-  if (!fault.lock.empty()) return fault.lock + " to " + listed(fault.processes);
+  if (!fault.lock.empty()) return fault.lock + (own_fault(fault.kind)->on.empty() ? " to " : " on ") + listed(fault.processes);
   if (fault.aim != FaultAim::none) {
     const std::string role = (fault.aim == FaultAim::follower ? "a " : "the ") + std::string(fault_aim_names[static_cast<std::size_t>(fault.aim)]);
     return fault.groups.size() < 2 ? role : role + (fault.one_way ? " -> " : " | ") + listed(fault.groups[1]);
@@ -154,6 +155,7 @@ std::string words_of_action(const FaultSpec& fault) {
   if (fault.own.object() != nullptr) text += ", " + told(*fault.own.settings(), fault.own.object());
   if (fault.kind == FaultKind::drift && fault.wall != fault.monotonic)
     text += fault.wall ? ", wall clock" : ", monotonic clock";
+  if (fault.halts_wall_clock) text += ", both clocks";
   if (fault.lasts) text += ", for " + words_of(*fault.lasts);
   return text;
 }

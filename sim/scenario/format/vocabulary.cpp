@@ -175,7 +175,7 @@ constexpr Setting fault_keys[] = {
     {"pause", Shape::processes, "", "alias of \"stop\""},
     {"suspend", Shape::processes, "",
      "what: like \"stop\", but the monotonic clock also halts (a suspended VM)"},
-    {"slow", Shape::processes, "", "what: each local step that the process begins during the fault takes \"times\" as long"},
+    {"slow", Shape::processes, "", "what: while the fault lasts, all work of the process takes \"times\" as long"},
     {"crash", Shape::processes, "",
      "what: the process crashes and loses its memory; with \"for\" it restarts after that long"},
     {"restart", Shape::processes, "", "what: the process crashes and restarts immediately"},
@@ -187,13 +187,13 @@ constexpr Setting fault_keys[] = {
                                  "the stall ends"},
     {"step_clock", Shape::processes, "", "what: the wall clock of the process jumps \"by\" that much"},
     {"slew_clock", Shape::processes, "",
-     "what: the wall clock of the process is corrected \"by\" that much, gradually"},
+     "what: the wall clock of the process is corrected \"by\" that much, gradually; its monotonic clock changes speed too"},
     {"drift", Shape::processes, "", "what: the clocks of the process drift at a new rate"},
     {"slow_server", Shape::processes, "", "what: each command on the node or store takes \"times\" as long"},
     {"power_loss", Shape::processes, "",
      "what: like \"crash\", but the page cache is lost too, so only fsynced data survives"},
     {"shutdown", Shape::processes, "",
-     "what: graceful shutdown (SIGTERM): a node first persists its data as configured, a client follows its "
+     "what: graceful shutdown (SIGTERM): a Redis master first waits up to 10 s for its replicas, a node persists its data as configured, a client follows its "
      "\"on_shutdown\""},
     {"slow_command", Shape::processes, "",
      "what: one command (KEYS *, a large DEL) blocks the server \"for\" that long; others queue behind it"},
@@ -206,7 +206,8 @@ constexpr Setting fault_keys[] = {
     {"by", Shape::signed_duration, "", "step_clock, slew_clock: the adjustment (negative: backwards); required there"},
     {"ppm", Shape::ppm, "slew_clock: 500",
      "drift: the new drift, required there; slew_clock: the maximum slew rate"},
-    {"clock", Shape::clock_or_both, "\"both\"", "drift: which clock"},
+    {"clock", Shape::clock_or_both, "drift: \"both\"; suspend: \"monotonic\"",
+     "drift: which clock; suspend: \"both\" also halts the wall clock, which then stays behind (a paused VM)"},
     {"name", Shape::text, "kind and target, such as \"stop alice\"",
      "names the fault's random streams: with the same name and seed, it draws the same values"},
 };
@@ -221,9 +222,10 @@ constexpr Setting trigger_keys[] = {
     {"extended", Shape::lock, "", "has renewed its lease on this lock"},
     {"releases", Shape::lock, "", "begins to release this lock"},
     {"released", Shape::lock, "", "has released this lock"},
-    {"sends", Shape::operation, "", "sends a request with this operation, or the reply to one. \"any write\" stands for all writes to a store. With a Lua lock or a real library, it may be any Redis command"},
+    {"sends", Shape::operation, "", "sends a request with this operation, or the reply to one. \"any write\" stands for all writes to a store. \"SET\" matches any SET. With a Lua lock or a real library, it may be any Redis command"},
     {"receives", Shape::operation, "", "receives a message with this operation"},
     {"executes", Shape::operation, "", "executes this operation"},
+    {"before_write", Shape::text, "", "has passed its last check, and is about to send a write of this register"},
     {"fact", Shape::fact, "", "any event kind of the trace"},
     {"peer", Shape::process, "any", "the other side of the message or command"},
     {"resource", Shape::text, "any", "the lock or register concerned"},
@@ -546,7 +548,9 @@ std::vector<const ObjectSettings*> own_fault_settings() {
     for (const LockService* service : lock_services())
       for (const OwnFault& own : service->faults) {
         const std::string& text = texts.emplace_back("what: " + std::string(own.text));
-        keys.emplace_back(own.name, own.to.empty() ? Shape::processes : Shape::lock, "", text);
+        keys.emplace_back(own.name, own.names_lock() ? Shape::lock : Shape::processes, "", text);
+        if (!own.on.empty())
+          keys.emplace_back("on", Shape::processes, "all nodes", texts.emplace_back(std::string(own.name) + ": " + std::string(own.on)));
         if (own.to.empty()) continue;
         keys.emplace_back("to", Shape::process, "", texts.emplace_back(std::string(own.name) + ": " + std::string(own.to)));
       }
@@ -608,11 +612,17 @@ std::span<const FaultWord> fault_words() {
     std::vector<FaultWord> words(std::begin(faults), std::end(faults));
     for (const LockService* service : lock_services())
       for (const OwnFault& own : service->faults)
-        words.push_back({own.name, own.kind, own.to.empty() ? FaultTarget::node : FaultTarget::lock, own.text});
+        words.push_back({own.name, own.kind, own.names_lock() ? FaultTarget::lock : FaultTarget::node, own.text});
     return words;
   }();
   return all;
 }
+bool is_instant(FaultKind kind) {
+  const OwnFault* const own = own_fault(kind);
+  return kind == FaultKind::restart || kind == FaultKind::step_clock || kind == FaultKind::slew_clock ||
+         (own != nullptr && own->is_instant);
+}
+
 std::span<const TriggerWord> trigger_words() { return triggers; }
 std::span<const Word> tie_words() { return ties; }
 std::span<const Word> if_refused_words() { return if_refused; }

@@ -179,6 +179,8 @@ struct FaultWord {
 };
 /// Every kind, those of single services last; "pause" is another word for "stop".
 std::span<const FaultWord> fault_words();
+/// It takes no "for".
+bool is_instant(FaultKind kind);
 
 // --- triggers ---
 /// {"acquired": "file"}: a short way to write a fact about a lock, or about a message's operation.

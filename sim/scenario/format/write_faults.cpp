@@ -1,4 +1,5 @@
 // Faults as a scenario file has them.
+#include "sim/services/list/services.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/write.hpp"
@@ -70,7 +71,7 @@ Json to_json(const FaultSpec& fault) {
   const std::string name(kind->name);
   if (kind->target == FaultTarget::lock) {
     append(object, name, fault.lock);
-    append(object, "to", fault.processes.front());
+    append(object, own_fault(fault.kind)->on.empty() ? "to" : "on", list_or_one(fault.processes));
   } else if (kind->target != FaultTarget::link) {
     append(object, name, fault.aim == FaultAim::none ? list_or_one(fault.processes) : Json(fault_aim_names[static_cast<std::size_t>(fault.aim)]));
   } else if (fault.kind == FaultKind::loss) {
@@ -104,11 +105,13 @@ Json to_json(const FaultSpec& fault) {
       append(object, "ppm", number(fault.ppm));
       append(object, "clock", fault.wall && fault.monotonic ? "both" : fault.wall ? "wall" : "monotonic");
       break;
+    case FaultKind::suspend:
+      if (fault.halts_wall_clock) append(object, "clock", "both");
+      break;
     case FaultKind::power_loss:
     case FaultKind::shutdown:
     case FaultKind::slow_command:
     case FaultKind::stop:
-    case FaultKind::suspend:
     case FaultKind::partition:
     case FaultKind::loss:
     case FaultKind::stall:

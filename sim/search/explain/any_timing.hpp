@@ -26,6 +26,7 @@ class TimingSearch {
   /// False: the timing is fixed, or a run of this scenario is too long for a search.
   bool is_possible() const { return runs_max_ > 0; }
   std::uint64_t runs() const { return runs_; }
+  std::uint64_t runs_max() const { return runs_max_; }
   /// The ranges of the last search.
   const std::string& timing() const { return timing_; }
 

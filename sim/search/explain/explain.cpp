@@ -12,6 +12,7 @@
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/format/spelling.hpp"
 #include "sim/search/explain/any_timing.hpp"
+#include "sim/search/explain/declared_options.hpp"
 #include "sim/search/explain/remedies.hpp"
 
 namespace lockstep {
@@ -64,6 +65,8 @@ std::string fault_subject(const FaultSpec& fault, std::size_t index) {
       return whose + "clock correction";
     case FaultKind::slow_command:
       return whose + "slow command";
+    case FaultKind::slow:
+      return "the length of " + whose + "slowdown";
     case FaultKind::partition:
       return "the partition";
     case FaultKind::stall:
@@ -89,6 +92,8 @@ class FailureExplainer {
     examine_settings();
     for (const std::vector<Experiment>& variants : candidate_remedies(scenario_, lab_.source(), failure_))
       try_remedy(variants);
+    if (failure_.mechanism != Mechanism::uncaught_exception) try_declared_options();
+    result_.search_runs_max = search_->runs_max();
     result_.worse = search_->worse_failure();
     result_.runs = lab_.runs() + search_->runs();
     result_.timing = search_->timing();
@@ -122,8 +127,7 @@ class FailureExplainer {
     if (fault.factor != 1)
       find_threshold(
           {pointer + "/times", owner_words(fault) + "slowdown" + which, Quantity::factor, fault.factor * 1000, {1000}});
-    // A step keeps the speed at which it began, so the length of a slowdown only decides which steps it catches.
-    if (fault.kind == FaultKind::slow) return;
+    if (is_instant(fault.kind) && fault.by == 0s) return;
 
     std::string subject = fault_subject(fault, index);
     if (!subject.starts_with("the length")) subject += which;
@@ -262,15 +266,47 @@ class FailureExplainer {
     std::optional<Experiment> best;
     for (const Experiment& variant : variants) {
       if (best && best->effect == Effect::no_violation) break;
+      if (std::optional<Scenario> changed = lab_.changed(variant.changes)) tried_.push_back(std::move(*changed));
       std::optional<Experiment> tried = lab_.challenge(variant);
       if (tried && helps(tried->effect)) search_->examine(*tried);
       if (tried && (!best || (best->effect == Effect::still_fails && tried->effect == best->effect) ||
                     (helps(tried->effect) && tried->effect < best->effect)))
         best = std::move(tried);
     }
-    if (!best) return;
-    const auto is_worse = [&](const Experiment& other) { return other.effect > best->effect; };
-    result_.remedies.insert(std::find_if(result_.remedies.begin(), result_.remedies.end(), is_worse), *best);
+    if (best) add_remedy(*best);
+  }
+
+  void add_remedy(const Experiment& remedy) {
+    const auto is_worse = [&](const Experiment& other) { return other.effect > remedy.effect; };
+    result_.remedies.insert(std::find_if(result_.remedies.begin(), result_.remedies.end(), is_worse), remedy);
+  }
+
+  void try_declared_options() {
+    OptionBudget& budget = result_.options;
+    std::size_t searched = 0;
+    const std::size_t without_numbers = declared_options(scenario_, lab_.source(), false).size();
+    const std::vector<Experiment> options = declared_options(scenario_, lab_.source(), search_->is_possible());
+    for (std::size_t i = 0; i < options.size(); ++i) {
+      const Experiment& option = options[i];
+      const std::optional<Scenario> changed = lab_.changed(option.changes);
+      if (!changed || *changed == scenario_ || std::count(tried_.begin(), tried_.end(), *changed) > 0) continue;
+      if (budget.tried == OptionBudget::tried_max) {
+        ++budget.untried;
+        continue;
+      }
+      std::optional<Experiment> tried = lab_.challenge(option);
+      if (tried) ++budget.tried;
+      if (!tried || !helps(tried->effect)) continue;
+      if (search_->is_possible() && searched++ >= OptionBudget::searched_max) {
+        budget.unsearched.push_back(option.what);
+        continue;
+      }
+      search_->examine(*tried);
+      if (helps(tried->effect))
+        add_remedy(*tried);
+      else if (i < without_numbers)
+        budget.defeated.push_back(option.what);
+    }
   }
 
   const Scenario& scenario_;
@@ -279,6 +315,7 @@ class FailureExplainer {
   Experimenter lab_;
   std::optional<TimingSearch> search_;
   Explanation result_;
+  std::vector<Scenario> tried_;  // as remedies
 };
 
 }  // namespace

@@ -86,6 +86,16 @@ inline bool is_longer_fault(const Threshold& threshold) {
   return threshold.pointer.starts_with("/faults/") && std::abs(threshold.passes) > std::abs(threshold.fails);
 }
 
+/// Of the other values of the options that the lock and its service declare. Those that help are among the remedies.
+struct OptionBudget {
+  static constexpr std::size_t tried_max = 100, searched_max = 4;
+
+  std::size_t tried = 0;
+  std::size_t untried = 0;                ///< beyond the budget
+  std::vector<std::string> unsearched{};  ///< they helped in the explained schedule, but no search was left for them
+  std::vector<std::string> defeated{};    ///< likewise, but they failed in a search; without mere changes of a number
+};
+
 struct Explanation {
   Failure failure;
   std::string verdict;                    ///< of the unchanged run
@@ -98,6 +108,8 @@ struct Explanation {
   /// A failure of the unchanged scenario at another timing that corrupts the data, if the explained run does not.
   std::optional<Failure> worse{};
   std::string brief_verdict{};  ///< with checks by their titles
+  OptionBudget options{};
+  std::uint64_t search_runs_max = 0;  ///< of each search, roughly
 };
 
 struct ExplainOptions {
@@ -130,6 +142,8 @@ std::string summary_of(const Explanation& explanation);
 std::vector<std::string> summary_sentences(const Explanation& explanation);
 /// The searches look for violations alone, so with a broken obligation they rule out only this failure.
 std::vector<std::string> summary_sentences(const Explanation& explanation, bool has_breach);
+/// "It also tried 23 other values of ...".
+std::string budget_text(const Explanation& explanation);
 /// `run_command`, such as "lockstep run mine.json", followed by the experiment's changes, quoted for a POSIX shell.
 std::string command_of(const Experiment& experiment, const std::string& run_command);
 Json to_json(const Explanation& explanation, const std::string& run_command);

@@ -108,6 +108,15 @@ Json to_json(const SearchScope& scope) {
           {"random_runs", scope.random_runs}};
 }
 
+/// Whether a search found that a remedy for a safety violation leaves only waits.
+bool costs_only_waits(const Experiment& remedy, const Failure& failure) {
+  if (remedy.effect != Effect::other_failure || !remedy.scope || is_liveness(failure.check)) return false;
+  const CheckSet left = remedy.violated | remedy.violated_in_search;
+  for (std::size_t check = 0; check < left.size(); ++check)
+    if (left[check] && !is_liveness(static_cast<Check>(check))) return false;
+  return true;
+}
+
 std::string other_cause_text(const WorstCase& worst) {
   return worst.failing.other_cause ? fmt::format(", for another cause: {}", name_of(*worst.failing.other_cause)) : "";
 }
@@ -165,7 +174,7 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
 
 std::vector<std::string> summary_sentences(const Explanation& explanation, bool has_breach) {
   Improvements improvements;
-  std::vector<std::string> unbounded, undecided, useless, abandoning, different, inconclusive;
+  std::vector<std::string> unbounded, undecided, useless, abandoning, different, inconclusive, trades;
   std::map<Mechanism, std::vector<std::string>> by_other_cause;
   std::string faults;
   bool has_ttl_threshold = false, has_remedy = false, has_named_limit = false;
@@ -201,6 +210,11 @@ std::vector<std::string> summary_sentences(const Explanation& explanation, bool 
                        !has_breach);
       has_remedy = true;
       if (remedy.scope) faults = remedy.scope->faults;
+    } else if (costs_only_waits(remedy, explanation.failure)) {
+      trades.push_back(fmt::format("{}{} (price: {})", remedy.what, caveat_of(remedy.scope ? &*remedy.scope : nullptr),
+                                   check_titles(remedy.violated)));
+      has_remedy = true;
+      if (remedy.scope) faults = remedy.scope->faults;
     } else if (remedy.effect == Effect::work_not_done) {
       abandoning.push_back(remedy.what);
     } else if (remedy.effect == Effect::still_fails && remedy.other_cause) {
@@ -224,6 +238,7 @@ std::vector<std::string> summary_sentences(const Explanation& explanation, bool 
                        : by_other_cause.empty() ? "No remedy was found among those tried."
                                                 : "No single change was shown to prevent every failure.");
   improvements.write(lines);
+  add_alternatives(lines, "This failure was not found, but clients can wait too long,", trades);
   if (!faults.empty()) lines.push_back(fmt::format("Those settings were tested against --faults '{}'.", faults));
   if (has_named_limit)
     lines.emplace_back(
@@ -234,6 +249,8 @@ std::vector<std::string> summary_sentences(const Explanation& explanation, bool 
     lines.back() +=
         fmt::format(" But at another timing or fault target, it fails for another cause: {}.", name_of(cause));
   }
+  add_alternatives(lines, "This run improves", explanation.options.defeated);
+  if (!explanation.options.defeated.empty()) lines.back() += " But it fails at another timing or fault target.";
   add_alternatives(lines, "It still fails", useless);
   add_alternatives(lines, "The job is left unfinished", abandoning);
   add_alternatives(lines, "It fails in another way", different);
@@ -247,6 +264,21 @@ std::vector<std::string> summary_sentences(const Explanation& explanation, bool 
 
 std::string summary_of(const Explanation& explanation) {
   return fmt::to_string(fmt::join(summary_sentences(explanation), " "));
+}
+
+std::string budget_text(const Explanation& explanation) {
+  const OptionBudget& options = explanation.options;
+  std::string text = fmt::format(
+      "It also tried {} other value{} of the lock's and the service's options{}, and lists those that help.",
+      options.tried, options.tried == 1 ? "" : "s",
+      options.untried > 0 ? fmt::format(" (its limit; {} are left)", options.untried) : "");
+  if (explanation.search_runs_max > 0)
+    text += fmt::format(" Its budget is {} searches for them, and about {} runs for any search.",
+                        OptionBudget::searched_max, grouped(explanation.search_runs_max));
+  if (!options.unsearched.empty())
+    text += fmt::format(" No search was left for these, which pass this schedule: {}.",
+                        fmt::join(options.unsearched, ", "));
+  return text;
 }
 
 std::string command_of(const Experiment& experiment, const std::string& run_command) {
@@ -279,6 +311,11 @@ Json to_json(const Explanation& explanation, const std::string& run_command) {
             {"remedies", Json::array()},
             {"runs", explanation.runs},
             {"complete", explanation.is_complete},
+            {"options",
+             {{"tried", explanation.options.tried},
+              {"untried", explanation.options.untried},
+              {"unsearched", explanation.options.unsearched},
+              {"defeated", explanation.options.defeated}}},
             {"timing", explanation.timing.empty() ? Json() : Json(explanation.timing)}};
   for (const Experiment& experiment : explanation.without_fault) json["without_fault"].push_back(one(experiment));
   for (const Experiment& experiment : explanation.remedies) json["remedies"].push_back(one(experiment));

@@ -95,14 +95,8 @@ class RemedyList {
     return changes;
   }
 
-  /// Also on the nodes that override the setting.
   Changes on_every_node(const std::string& key, const Json& value) const {
-    Changes changes{{"/nodes/" + key, value}};
-    for (const NodeSpec& node : scenario_.nodes) {
-      const std::string own = pointer_to("/nodes/override", node.name) + '/' + key;
-      if (source_.contains(Json::json_pointer(own))) changes.push_back({own, value});
-    }
-    return changes;
+    return lockstep::on_every_node(scenario_, source_, key, value);
   }
 
   void add_fencing() {
@@ -317,11 +311,12 @@ class RemedyList {
   void add_more_nodes() {
     const bool has_consensus = &service_of(scenario_) != lock_services().front() && scenario_.nodes.size() > 1;
     if (!algorithm_.majority && !has_consensus) return;
-    const std::size_t count = scenario_.nodes.size() + 2;
+    const std::size_t count = (scenario_.nodes.size() + 1) | 1U;  // an even number tolerates no more than one fewer
     Change change{"/nodes/count", count};
     if (const Json::json_pointer names("/nodes/names"); source_.contains(names)) {
       change = {"/nodes/names", source_.at(names)};
-      for (const std::size_t number : {count - 1, count}) change.value.push_back(fmt::format("node-{}", number));
+      for (std::size_t number = scenario_.nodes.size() + 1; number <= count; ++number)
+        change.value.push_back(fmt::format("node-{}", number));
     }
     add(fmt::format("with {} nodes", count), {change});
   }
@@ -336,6 +331,16 @@ class RemedyList {
 };
 
 }  // namespace
+
+std::vector<Change> on_every_node(const Scenario& scenario, const Json& source, const std::string& key,
+                                  const Json& value) {
+  std::vector<Change> changes{{"/nodes/" + key, value}};
+  for (const NodeSpec& node : scenario.nodes) {
+    const std::string own = pointer_to("/nodes/override", node.name) + '/' + key;
+    if (source.contains(Json::json_pointer(own))) changes.push_back({own, value});
+  }
+  return changes;
+}
 
 std::vector<std::string> client_pointers(const Json& source) {
   std::vector<std::string> pointers;

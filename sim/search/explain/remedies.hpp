@@ -10,6 +10,10 @@ namespace lockstep {
 std::vector<std::vector<Experiment>> candidate_remedies(const Scenario& scenario, const Json& source,
                                                         const Failure& failure);
 
+/// Sets a key of /nodes, also on the nodes that override it.
+std::vector<Change> on_every_node(const Scenario& scenario, const Json& source, const std::string& key,
+                                  const Json& value);
+
 /// The JSON pointers of the objects that describe clients: "/clients/alice", "/populations/buyer".
 std::vector<std::string> client_pointers(const Json& source);
 

@@ -43,7 +43,7 @@ Menu all_items() {
   };
   for (const LockService* service : lock_services())
     for (const OwnFault& own : service->faults)
-      menu.push_back({own.name, own.kind, Magnitude::length, own.lasts.empty() ? 1 : 5});
+      if (!own.searched.empty()) menu.push_back({own.name, own.kind, Magnitude::length, own.lasts.empty() ? 1 : 5});
   return menu;
 }
 

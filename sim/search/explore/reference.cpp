@@ -27,6 +27,7 @@ LockOptions with_settings_of(const LockOptions& own, LockOptions reference) {
   if (to.uses("extension") && own.extension) reference.extension = own.extension;
   if (to.uses("fencing")) reference.fencing = reference.fencing || own.fencing;
   if (to.uses("wait")) reference.wait = own.wait;
+  if (to.uses("waitaof")) reference.wait_aof = own.wait_aof;
   return reference;
 }
 

@@ -2,6 +2,7 @@
 
 #include <array>
 
+#include "sim/kernel/ascii.hpp"
 #include "sim/kernel/assert.hpp"
 #include "sim/services/raft/words.hpp"
 #include "sim/services/list/services.hpp"
@@ -136,6 +137,20 @@ bool is_message(Operation operation) {
 }
 
 bool is_routine(Operation operation) { return words_of(operation).use == Use::routine; }
+
+std::vector<Operation> operations_of_command(std::string_view command, const ServiceWords& service) {
+  std::vector<Operation> found;
+  if (command.empty()) return found;
+  for (const OperationWords& own : service.operations) {
+    // Commands are in upper case: "set or keep" is no SET.
+    const std::string_view first = own.name.substr(0, own.name.find(' '));
+    const bool is_command = std::none_of(first.begin(), first.end(), [](char c) { return c >= 'a' && c <= 'z'; });
+    if (!own.has_payload && !is_message(own.operation) &&
+        ((is_command && equal_ignoring_case(first, command)) || equal_ignoring_case(own.also, command)))
+      found.push_back(own.operation);
+  }
+  return found;
+}
 
 std::vector<Operation> all_operations() {
   std::vector<Operation> all;

@@ -28,6 +28,9 @@ const ServiceWords* service_words_of(const Trace& trace);
 /// Its ServiceWords::ttl_clock.
 ClockKind ttl_clock_of(const Trace& trace);
 
+/// The requests that are this command with any arguments: "SET NX PX" of "SET", or a script of "EVAL".
+std::vector<Operation> operations_of_command(std::string_view command, const ServiceWords& service);
+
 /// All that a simulation has, in the order of their numbers.
 std::vector<Operation> all_operations();
 std::vector<FactKind> all_fact_kinds();

@@ -16,7 +16,7 @@ class ArgvDoor {
   virtual void forget() = 0;
   /// Does what is due by `now`: timeouts of blocked sessions, the removal of expired keys.
   virtual void advance(WallTime now) = 0;
-  /// Replicas have acknowledged something: sessions that WAIT for it get their answers.
+  /// Replicas have acknowledged something, or an fsync has ended: sessions that WAIT or WAITAOF for it get their answers.
   virtual void serve_waiting_for_replicas() = 0;
 };
 

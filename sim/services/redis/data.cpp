@@ -45,6 +45,15 @@ void Data::remove(Resource key, Record& record, const Cause& cause) {
   if (recorder_->on()) record_fact(FactKind::key_deleted, key, cause, token);
 }
 
+void Data::remove_for_operator(Resource key, UnixMs now) {
+  Record& record = look(key, now);
+  if (!record.present()) return;
+  const std::uint64_t token = token_of(record);
+  empty(record);
+  changed(key, record);
+  if (recorder_->on()) record_fact(FactKind::key_deleted, key, {}, token, 1);
+}
+
 void Data::retime(Resource key, Record& record, const Cause& cause, UnixMs deadline) {
   record.deadline = deadline;
   changed(key, record);

@@ -110,6 +110,8 @@ class Data {
   void groups_changed(Resource key, const Record& record);
 
   void remove(Resource key, Record& record, const Cause& cause);
+  /// The same for an operator, who is no process of the run, if the key exists at `now`.
+  void remove_for_operator(Resource key, UnixMs now);
   /// `deadline` may be Record::no_deadline; one that is not in the future is for the caller to treat as a removal.
   void retime(Resource key, Record& record, const Cause& cause, UnixMs deadline);
   /// Moves or copies a value with its deadline over whatever is at `to`.

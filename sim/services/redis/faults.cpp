@@ -33,7 +33,16 @@ Task<void> lose_patience(Server& server) {
   server.refuse_while_occupied(err::busy);
 }
 
+Task<void> delete_when_running(Server* server, Resource key) {
+  co_await server->strand().checkpoint();
+  node_on(*server).delete_keys(key);
+}
+
 }  // namespace
+
+void DeleteKeys::begin(Server& server, Duration /*lasts*/) const {
+  if (server.alive()) server.strand().spawn(delete_when_running(&server, lock_));
+}
 
 void SlowScript::begin(Server& server, Duration lasts) const {
   if (!server.alive()) return;
@@ -60,6 +69,8 @@ double writes_per_second(const Values& own) {
   return 1e9 / static_cast<double>(std::max<Duration>(1ms, own.as<Pressure>().interval).count());
 }
 
+std::shared_ptr<const ServiceFault> make_deletion(const Values& /*own*/, Resource lock) { return std::make_shared<DeleteKeys>(lock); }
+
 constexpr OwnFault faults[] = {
     {.name = "cache_fill",
      .text = "cache traffic fills a node's memory, so that it evicts keys or rejects writes",
@@ -85,6 +96,20 @@ constexpr OwnFault faults[] = {
      .kind = slow_script,
      .lasts = "how long the script takes",
      .make = [](const Values&, Resource) -> std::shared_ptr<const ServiceFault> { return std::make_shared<SlowScript>(); }},
+    // No lock survives these, so a search would learn nothing from them.
+    {.name = "delete_key",
+     .text = "an operator deletes the key with this lock's name (DEL); a replica refuses",
+     .kind = delete_key,
+     .make = make_deletion,
+     .searched = "",
+     .on = "the nodes that get the DEL",
+     .is_instant = true},
+    {.name = "flush",
+     .text = "an operator deletes all keys of the node (FLUSHALL); a replica refuses",
+     .kind = flush,
+     .make = make_deletion,
+     .searched = "",
+     .is_instant = true},
 };
 
 }  // namespace

@@ -11,7 +11,8 @@
 namespace lockstep::redis {
 
 /// Their kinds, as scenarios name them.
-inline constexpr FaultKind cache_fill = service_fault(0), move_slot = service_fault(1), slow_script = service_fault(2);
+inline constexpr FaultKind cache_fill = service_fault(0), move_slot = service_fault(1), slow_script = service_fault(2),
+                           delete_key = service_fault(3), flush = service_fault(4);
 
 /// Other users write into the node, from the begin to the end.
 class CacheFill : public ServiceFault {
@@ -40,6 +41,17 @@ class MoveSlot : public ServiceFault {
 class SlowScript : public ServiceFault {
  public:
   void begin(Server& server, Duration lasts) const override;
+};
+
+/// An operator sends DEL for the key of `lock`, or without one FLUSHALL.
+class DeleteKeys : public ServiceFault {
+ public:
+  explicit DeleteKeys(Resource lock) : lock_(lock) {}
+  void begin(Server& server, Duration lasts) const override;
+  bool is_instant() const override { return true; }
+
+ private:
+  Resource lock_;
 };
 
 /// All of them, as scenarios have them.

@@ -188,6 +188,10 @@ constexpr Setup setups[] = {
     {.servers = Servers::five,
      .text = "5 independent Redis nodes",
      .scenario = R"({"nodes": {"count": 5, "prefix": "redis-"}})",
+     .first = "redis-1"},
+    {.servers = Servers::three,
+     .text = "3 independent Redis nodes",
+     .scenario = R"({"nodes": {"count": 3, "prefix": "redis-"}})",
      .first = "redis-1"}};
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include "sim/kernel/assert.hpp"
 #include "sim/model/server.hpp"
+#include "sim/services/redis/aof_waits.hpp"
 #include "sim/services/redis/errors.hpp"
 #include "sim/services/redis/memory_limit.hpp"
 #include "sim/services/redis/operations.hpp"
@@ -64,6 +65,9 @@ RedisNode::RedisNode(Recorder& recorder, ProcessId self, const RedisNodeOptions&
   if (in_cluster)
     cluster_ = std::make_unique<redis::Cluster>(data_, *replication_, recorder, self, options.cluster,
                                                 choices.stream(prefix + "/cluster"));
+  if (persistence_ || replication_) aof_waits_ = std::make_unique<redis::AofWaits>(data_, persistence_.get(), replication_.get());
+  if (persistence_) persistence_->on_fsync([this] { serve_aof_waits(); });
+  if (replication_) replication_->keep_on(persistence_.get());
   with_care_ = persistence_ || memory_ || replication_;
 }
 
@@ -79,6 +83,11 @@ Reply RedisNode::execute_with_care(Request request, ProcessId client, MessageId 
   const UnixMs now = started.ns() / 1'000'000;
   const Reply refusal = refusal_of(request, client, now);
   if (refusal.error != ReplyError::none) return refusal;
+  // A master that waits for its replicas in order to shut down pauses writes. The engine does so for payloads.
+  if (replication_ && replication_->is_shutting_down() && !redis::op::reads.has(request.operation) &&
+      !redis::op::has_payload(request.operation))
+    return {.error = ReplyError::deferred};
+  if (request.operation == redis::op::wait_aof && aof_waits_) return aof_waits_->wait(*server_, request, client, message);
   if (request.operation == redis::op::wait && replication_) return replication_->wait(request, client, message, now);
   if (request.operation == redis::op::count_replicas && replication_)
     return {.outcome = Outcome::yes, .value = static_cast<std::int64_t>(replication_->replicas().size())};
@@ -93,7 +102,9 @@ Reply RedisNode::refusal_of(const Request& request, ProcessId client, UnixMs now
   if (redis::op::has_payload(request.operation))  // refused where it is executed
     return cluster_ && request.resource ? cluster_->admits(request, now) : Reply{};
   if (persistence_ && persistence_->loading()) return refused(redis::err::loading);
-  if (request.operation == redis::op::wait || request.operation == redis::op::count_replicas) return {};
+  if (request.operation == redis::op::wait || request.operation == redis::op::wait_aof ||
+      request.operation == redis::op::count_replicas)
+    return {};
   if (cluster_) {
     const Reply refusal = cluster_->admits(request, now);
     if (refusal.error != ReplyError::none) return refusal;
@@ -215,6 +226,7 @@ void RedisNode::load() {
 void RedisNode::started(Server& server) {
   server_ = &server;
   if (connections_) connections_->forget();
+  if (aof_waits_) aof_waits_->forget();
   if (persistence_) persistence_->started(server);
   if (memory_) memory_->started(server);
   if (replication_) replication_->started(server);
@@ -227,7 +239,28 @@ void RedisNode::receive(ProcessId from, const ServerMessage& message) {
   if (!replication_) return;
   replication_->receive(from, message);
   if (persistence_ && replication_->is_replica()) persistence_->changes_applied();
-  if (connections_) connections_->send_output();  // to those who WAIT
+  serve_aof_waits();
+}
+
+/// Also sends the replies of those who WAIT.
+void RedisNode::serve_aof_waits() {
+  aof_waits_->serve();
+  if (argv_) argv_->serve_waiting_for_replicas();
+  if (connections_) connections_->send_output();
+}
+
+bool RedisNode::delays_shutdown() { return replication_ && replication_->delays_shutdown(); }
+
+void RedisNode::delete_keys(Resource key) {
+  if ((persistence_ && persistence_->loading()) || (replication_ && replication_->refuses_writes() != ReplyError::none)) return;
+  const UnixMs now = server_->wall_now().ns() / 1'000'000;
+  if (key) data_.remove_for_operator(key, now);
+  for (unsigned database = 0; database < redis::KeyNames::databases && !key; ++database)
+    for (const Resource each : data_.names().keys_of(database)) data_.remove_for_operator(each, now);
+  if (persistence_) persistence_->changes_applied();
+  // FLUSHALL writes a snapshot if there are save points.
+  if (persistence_ && !key && persistence_->has_save_points()) persistence_->save_now();
+  if (replication_) replication_->command_done(ProcessId());
 }
 
 /// What a message has changed is on its way to disk and replicas like the effects of a command.

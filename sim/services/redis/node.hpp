@@ -34,6 +34,7 @@ class Choices;
 namespace redis {
 class Engine;
 struct RespReply;
+class AofWaits;
 class MemoryLimit;
 class Persistence;
 class Connection;
@@ -67,6 +68,7 @@ class RedisNode : public Service {
   bool has_disk() const override { return persistence_ != nullptr; }
   void load() override;
   bool leads() const override;
+  bool delays_shutdown() override;
   bool commits_first() const override;
   Duration commit() override;
   void committed() override;
@@ -74,6 +76,8 @@ class RedisNode : public Service {
   // Faults of its own: see faults.hpp.
   /// An operator has the slot of this key moved here from its present owner, which takes `length` beyond the transfer.
   void take_slot(Resource key, Duration length);
+  /// An operator's DEL, or without a key FLUSHALL.
+  void delete_keys(Resource key);
   /// Other users begin to write, until they end.
   void begin_pressure(const redis::Pressure& pressure);
   void end_pressure();
@@ -97,6 +101,7 @@ class RedisNode : public Service {
   Reply refusal_of(const Request& request, ProcessId client, UnixMs now);
   bool takes_writes();
   void after_message(ProcessId from);
+  void serve_aof_waits();
   bool would_write(const Request& request, UnixMs now);
 
   redis::Data data_;
@@ -104,6 +109,7 @@ class RedisNode : public Service {
   std::unique_ptr<redis::MemoryLimit> memory_;
   std::unique_ptr<redis::Replication> replication_;
   std::unique_ptr<redis::Cluster> cluster_;
+  std::unique_ptr<redis::AofWaits> aof_waits_;  // with a disk or replicas
   bool with_care_ = false;  // one of them is there
   redis::LibraryDoor& library_door();
   [[gnu::noinline]] Reply execute_text(const Request& request, ProcessId client, MessageId message, WallTime started);

@@ -25,10 +25,12 @@ inline constexpr Operation compare_and_prolong{45}; ///< redis-py's extend scrip
 inline constexpr Operation wait{18};        ///< WAIT replicas timeout: how many replicas have what this client wrote
 inline constexpr Operation get_master{19};  ///< SENTINEL GET-MASTER-ADDR-BY-NAME: which node a sentinel takes for the master
 
+inline constexpr Operation wait_aof{59};    ///< WAITAOF local replicas timeout: who has that in an fsynced AOF
+
 inline constexpr Operation count_replicas{53};  ///< INFO replication, for its connected_slaves
 
 /// Those that change nothing.
-inline constexpr OperationSet reads = {get, pttl, wait, get_master, count_replicas};
+inline constexpr OperationSet reads = {get, pttl, wait, wait_aof, get_master, count_replicas};
 
 // Messages between servers, which no reply answers. Replication:
 inline constexpr Operation replicate{20};        ///< a piece of a master's replication stream
@@ -105,7 +107,9 @@ inline constexpr Operation receive{57};       ///< no command: what the server w
 inline constexpr Operation disconnect{58};
 
 constexpr bool has_payload(Operation operation) { return operation >= command && operation <= disconnect; }
-constexpr bool is_sent_as_text(Operation operation) { return operation >= set_or_keep && operation != count_replicas; }
+constexpr bool is_sent_as_text(Operation operation) {
+  return operation >= set_or_keep && operation != count_replicas && operation != wait_aof;
+}
 
 }  // namespace lockstep::redis::op
 // clang-format on

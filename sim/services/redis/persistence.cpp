@@ -110,6 +110,13 @@ Task<void> Persistence::flush() {
   co_await sleep_for(server_->strand(), length);
   end_write();
   record_fsync(length);
+  if (on_fsync_) on_fsync_();
+}
+
+bool Persistence::has_fsynced(std::uint64_t writes) const {
+  if (!aof()) return false;
+  if (options_.fsync == PersistenceOptions::Fsync::no) return writes == 0;
+  return durable_writes_ >= writes || (!writing_ && (dirty_.empty() || !written_since_start_));
 }
 
 Task<void> Persistence::save() {
@@ -140,6 +147,7 @@ Duration Persistence::commit() {
 void Persistence::committed() {
   end_write();
   record_fsync(commit_length_);
+  if (on_fsync_) on_fsync_();
 }
 
 void Persistence::record_fsync(Duration length) {

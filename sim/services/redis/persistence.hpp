@@ -22,6 +22,7 @@
 // Linux, Documentation/admin-guide/sysctl/vm.rst (dirty_expire_centisecs).
 #pragma once
 
+#include <functional>
 #include <map>
 #include <vector>
 
@@ -47,6 +48,10 @@ class Persistence : public Data::Observer {
   void wipe();
 
   bool takes_snapshots() const { return !aof(); }
+  bool has_save_points() const { return !aof() && !options_.save.empty(); }
+  /// Whether it has fsynced the AOF up to this count of Data::writes(). Redis does not learn what the kernel flushes.
+  bool has_fsynced(std::uint64_t writes) const;
+  void on_fsync(std::function<void()> listener) { on_fsync_ = std::move(listener); }
   /// BGSAVE. False: a snapshot is being written already.
   bool save_now();
 
@@ -80,6 +85,7 @@ class Persistence : public Data::Observer {
   PersistenceOptions options_;
   Stream fsyncs_, saves_, loads_;
   Process* server_ = nullptr;
+  std::function<void()> on_fsync_;
 
   std::map<Resource, StoredValue> image_;  // what a loss of power leaves
   std::vector<Resource> dirty_;            // keys that may differ from the image

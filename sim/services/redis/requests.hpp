@@ -66,6 +66,15 @@ constexpr Request wait(std::int64_t replicas, Duration timeout, Resource key = {
           .argument = timeout / 1ms};
 }
 
+/// WAITAOF local replicas timeout. Yes if all that were asked for have fsynced what this client wrote before. `value`: how
+/// many replicas have. `key` and `timeout`: as for wait().
+constexpr Request wait_aof(bool local, std::int64_t replicas, Duration timeout, Resource key = {}) {
+  Request request = wait(replicas, timeout, key);
+  request.operation = op::wait_aof;
+  request.version = local ? 1 : 0;
+  return request;
+}
+
 /// INFO replication. `value`: how many replicas are connected. `key`: as for wait().
 constexpr Request count_replicas(Resource key) { return {.operation = op::count_replicas, .resource = key}; }
 /// SENTINEL GET-MASTER-ADDR-BY-NAME. `value`: the node that this sentinel takes for the master of that group.

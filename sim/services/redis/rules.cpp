@@ -83,6 +83,21 @@ void check_confirmations(std::int64_t wanted, const std::vector<NodeSpec>& nodes
                                       " replicas to acknowledge it, and no master has more than " + std::to_string(most));
 }
 
+void check_aof(const Demands& demands, const std::vector<NodeSpec>& nodes, Complaints& complaints) {
+  const auto fsyncs = [](const NodeSpec& node) {
+    const PersistenceOptions& disk = settings_of(node).persistence;
+    return disk.mode == PersistenceOptions::Mode::aof && disk.fsync != PersistenceOptions::Fsync::no;
+  };
+  const auto masters = std::count_if(nodes.begin(), nodes.end(), [&](const NodeSpec& node) {
+    return settings_of(node).replica_of.empty() && fsyncs(node);
+  });
+  const std::string setting = " \"persistence\" with the mode \"aof\", and an \"fsync\" other than \"no\"";
+  if (demands.needs_aof && masters == 0)
+    complaints.complain("/algorithm/waitaof", "would never grant the lock: no master has" + setting);
+  else if (demands.aof_replicas > std::count_if(nodes.begin(), nodes.end(), fsyncs) - masters)
+    complaints.complain("/algorithm/waitaof", "would never grant the lock: too few replicas have" + setting);
+}
+
 /// The master that has the lock's slot at the start.
 std::string owner_of_slot(const std::string& lock, const std::vector<NodeSpec>& nodes) {
   std::vector<std::string> masters;
@@ -138,6 +153,7 @@ void check(Deployment& deployment, const Demands& demands, Complaints& complaint
     static_cast<PlaceSettings*>(deployment.access.edit())->kind = PlaceKind::cluster;
   check_place(deployment.access.as<PlaceSettings>(), deployment.whole.as<GroupSettings>(), complaints);
   check_confirmations(demands.confirmations, deployment.nodes, complaints);
+  check_aof(demands, deployment.nodes, complaints);
   for (const Demands::FaultOnNodes& fault : demands.faults) {
     if (fault.kind == move_slot) check_move(fault, demands, deployment, complaints);
     if (fault.kind == cache_fill) check_fill(fault, deployment.nodes, complaints);

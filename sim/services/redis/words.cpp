@@ -29,6 +29,7 @@ constexpr OperationWords operations[] = {
     {op::compare_and_expire, "compare-and-expire", Use::request, "PEXPIRE {resource} {value:ms} if it is {token}", "EVAL"},
     {op::compare_and_prolong, "compare-and-prolong", Use::request, "extend {resource} by {value:ms} if it is {token}", "EVAL"},
     {op::wait,               "WAIT",               Use::request, "WAIT for {token:number} replicas, {value:ms}"},
+    {op::wait_aof,           "WAITAOF",            Use::request, "WAITAOF for {token:number} replicas, {value:ms}"},
     {op::count_replicas,     "INFO replication",   Use::request, "INFO replication"},
     {op::get_master,         "get master",         Use::request, "which node is the master"},
 

@@ -153,6 +153,8 @@ std::vector<PseudocodeLine> pseudocode_of(LockProcedure call, const LockOptions&
   Pseudocode code = published_steps(call, options);
   if (call >= LockProcedure::del) return code;
   if (options.wait) code.push_back({"WAIT for " + counted(options.wait->replicas, "replica"), LockLine::wait});
+  if (options.wait && options.wait_aof) code.back().text += ", then WAITAOF";
+  if (!options.wait && options.wait_aof) code.push_back({"WAITAOF until the key is fsynced", LockLine::wait});
   if (options.fencing) code.push_back({"INCR the fencing counter", LockLine::token});
   if (options.retry_count != 0)
     code.push_back({.text = "after a failure: wait, and retry", .shows = PseudocodeLine::Shows::retry});

@@ -362,6 +362,7 @@ constexpr CommandFacts facts[] = {
     {"unsubscribe", "pubsub noscript loading stale", "pubsub slow"},
     {"unwatch", "noscript loading stale fast allow_busy", "fast transaction"},
     {"wait", "noscript", "slow connection", "request_policy:all_shards response_policy:agg_min"},
+    {"waitaof", "blocking", "slow blocking connection", "request_policy:all_shards response_policy:agg_min"},  // of Redis 8.8
     {"watch", "noscript loading stale fast allow_busy", "fast transaction", "", "RO @ 1 @ -1 1 0"},
     {"xack", "write fast", "write stream fast", "", "RW update @ 1 @ 0 1 0"},
     {"xadd", "write denyoom fast", "write stream fast", "nondeterministic_output",

@@ -16,7 +16,7 @@ constexpr const char* introduction =
     "*Arguments* excludes the command and subcommand names. *Writes*, *reads*: modifies or reads data. *Needs memory*:\n"
     "rejected with `OOM` at `maxmemory`. *Blocks*: may wait for another client. *Not in scripts*, *not in MULTI*:\n"
     "rejected there. *While busy*: allowed while a script blocks the server.\n"
-    "*Newer*: [not in Redis 7.0](../../../docs/explanation/redis.md#conditional-set-and-delete).\n\n"
+    "*Newer*: [not in Redis 7.0](../../../docs/explanation/redis.md#redis-8-and-valkey).\n\n"
     "| command | arguments | flags |\n"
     "| --- | --- | --- |\n";
 

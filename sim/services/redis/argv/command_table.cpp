@@ -324,6 +324,7 @@ constexpr Spec table[] = {
     {"unsubscribe", -1, Spec::no_script, commands::unsubscribe},
     {"unwatch", 1, Spec::no_script | Spec::allow_busy, commands::unwatch},
     {"wait", 3, Spec::no_script, commands::wait},
+    {"waitaof", 4, Spec::blocking | Spec::newer, commands::waitaof},
     {"watch", -2, Spec::no_script | Spec::allow_busy, commands::watch, 1, -1, 1},
     {"xack", -4, Spec::write, commands::xack, 1, 1, 1},
     {"xadd", -5, Spec::write | Spec::deny_oom, commands::xadd, 1, 1, 1},

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/services/redis/aof_waits.hpp"
 #include "sim/services/redis/argv/reply.hpp"
 #include "sim/services/redis/keyspace.hpp"
 
@@ -16,7 +17,7 @@ using Arguments = std::vector<std::string>;
 
 /// What a blocked session waits for.
 struct Wait {
-  enum class For : std::uint8_t { list_pop, list_move, list_multi_pop, zset_pop, zset_multi_pop, replicas, stream_read };
+  enum class For : std::uint8_t { list_pop, list_move, list_multi_pop, zset_pop, zset_multi_pop, replicas, stream_read, aof };
   enum class End : std::uint8_t { left, right };  ///< for sorted sets: lowest, highest
 
   For kind{};
@@ -34,6 +35,7 @@ struct Wait {
     bool no_ack = false;
   };
   std::optional<GroupRead> group_read;  ///< stream_read: only of XREADGROUP
+  AofWaits::Demand aof{};
 };
 
 /// CLIENT TRACKING.

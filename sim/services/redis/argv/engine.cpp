@@ -6,6 +6,7 @@
 #include <iterator>
 
 #include "sim/kernel/assert.hpp"
+#include "sim/services/redis/argv/newer_commands.hpp"
 #include "sim/services/redis/argv/script.hpp"
 #include "sim/services/redis/memory_limit.hpp"
 
@@ -25,11 +26,12 @@ RespReply unknown_command(std::span<const std::string_view> argv) {
       fmt::format("ERR unknown command '{}', with args beginning with: {}", cut(argv[0], 128), arguments);
   for (char& c : text)
     if (c == '\r' || c == '\n') c = ' ';
-  return error(std::move(text));
+  return error(text + note_on_newer_command(argv));
 }
 
-RespReply unknown_subcommand(const CommandSpec& container, std::string_view word) {
-  return error(fmt::format("ERR unknown subcommand '{}'. Try {} HELP.", cut(word, 128), upper_case(container.name)));
+RespReply unknown_subcommand(const CommandSpec& container, std::span<const std::string_view> argv) {
+  return error(fmt::format("ERR unknown subcommand '{}'. Try {} HELP.{}", cut(argv[1], 128), upper_case(container.name),
+                           note_on_newer_command(argv)));
 }
 
 RespReply wrong_arity(const CommandSpec& spec) {
@@ -192,7 +194,7 @@ RespReply Engine::process(Connection& session, std::span<const std::string_view>
   const CommandSpec* spec = find_command(argv, container);
   if (spec == nullptr) {
     if (container != nullptr)
-      return refuse(session, spec, argv.size() < 2 ? wrong_arity(*container) : unknown_subcommand(*container, argv[1]));
+      return refuse(session, spec, argv.size() < 2 ? wrong_arity(*container) : unknown_subcommand(*container, argv));
     if (same_word(argv[0], "post") || same_word(argv[0], "host:")) {  // a browser was made to speak to a server
       kill(session);
       return no_reply();

@@ -70,6 +70,8 @@ class Engine : public Data::Listener, public ArgvDoor {
   /// nullptr: nothing of it outlives the server.
   Persistence* disk() const { return disk_; }
   void serve_waiting_for_replicas() override;
+  /// What WAITAOF answers now.
+  RespReply aof_reply(const AofWaits::Demand& demand) const;
   /// Why this server takes no writes now, or nothing. In engine_group.cpp, like the two below.
   std::optional<RespReply> refuses_writes() const;
 

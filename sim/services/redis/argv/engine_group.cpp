@@ -93,10 +93,20 @@ std::optional<RespReply> Engine::redirects(const Connection& session, const Comm
   return writes(session, spec) ? refuses_writes() : std::nullopt;
 }
 
+RespReply Engine::aof_reply(const AofWaits::Demand& demand) const {
+  const AofWaits::Counts counts = AofWaits::count(disk_, replication_, demand);
+  RespReply reply = array();
+  reply.items = {integer(counts.local ? 1 : 0), integer(counts.replicas)};
+  return reply;
+}
+
 void Engine::serve_waiting_for_replicas() {
   const std::vector<Connection*> waiting = blocked_;
   for (Connection* session : waiting) {
-    if (!session->wait || session->wait->kind != Wait::For::replicas) continue;
+    if (session->wait && session->wait->kind == Wait::For::aof &&
+        AofWaits::count(disk_, replication_, session->wait->aof).meet(session->wait->aof))
+      unblock(*session, aof_reply(session->wait->aof));
+    if (!session->wait || session->wait->kind != Wait::For::replicas || replication_ == nullptr) continue;
     const std::int64_t count = replication_->count_acknowledged(session->wait->offset);
     if (count >= session->wait->count) unblock(*session, integer(count));
   }

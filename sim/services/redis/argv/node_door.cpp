@@ -37,6 +37,8 @@ redis::Connection& RedisNode::connect(ProcessId client) { return engine().connec
 redis::RespReply RedisNode::execute(redis::Connection& session, std::span<const std::string_view> argv, WallTime started) {
   if (persistence_ && persistence_->loading()) [[unlikely]]
     return redis::error("LOADING Redis is loading the dataset in memory");
+  if (replication_ && replication_->is_shutting_down()) [[unlikely]]
+    engine().pause(started.ns() / 1'000'000 + 2 * redis::Replication::shutdown_timeout / 1ms, false);
   redis::RespReply reply = engine().execute(session, argv, started);
   if (persistence_) [[unlikely]]
     persistence_->command_done();

@@ -6,6 +6,7 @@
 #include <cstring>
 
 #include "sim/lua/step_budget.hpp"
+#include "sim/services/redis/argv/newer_commands.hpp"
 #include "sim/services/redis/argv/engine.hpp"
 #include "sim/services/redis/argv/lua/convert.hpp"
 #include "sim/services/redis/argv/lua/state.hpp"
@@ -393,10 +394,9 @@ int ScriptEngine::call_command(lua_State* lua, bool raise) {
     return raise ? lua_error(lua) : 1;
   };
   const auto refused = [&](const char* text) { return refused_as(fmt::format("ERR {}", text)); };
-  if (spec == nullptr)
-    return refused(container != nullptr && argv_.size() < 2 ? "Wrong number of args calling Redis command from script"
-                                                            : "Unknown Redis command called from script");
-  if (!spec->arity_fits(argv_.size())) return refused("Wrong number of args calling Redis command from script");
+  if (spec == nullptr && (container == nullptr || argv_.size() > 1))
+    return refused_as("ERR Unknown Redis command called from script" + note_on_newer_command(argv_));
+  if (spec == nullptr || !spec->arity_fits(argv_.size())) return refused("Wrong number of args calling Redis command from script");
   if (spec->has(CommandSpec::no_script)) return refused("This Redis command is not allowed from script");
   if (read_only_ && (spec->has(CommandSpec::write) || spec->has(CommandSpec::may_replicate)))
     return refused("Write commands are not allowed from read-only scripts.");

@@ -110,6 +110,14 @@ Task<void> Cluster::cron() {
   const std::uint64_t first = draws_.below(static_cast<std::uint64_t>(bus_tick.count()));
   ticks_ = draws_.below(10);
   co_await sleep_for(server_->strand(), Duration(static_cast<std::int64_t>(first)));
+  // Each new connection begins with a PING.
+  for (Peer& peer : peers_) {
+    if (!rebooted_) break;
+    ClusterPing greeting;
+    greeting.is_after_restart = true;
+    peer.pinged = now();
+    send(peer.id, greeting);
+  }
   for (;;) {
     if (!server_->occupied()) tick();
     co_await sleep_for(server_->strand(), bus_tick);
@@ -169,6 +177,8 @@ bool Cluster::receive(ProcessId from, const ServerMessage& message, bool takes_w
     answer.answers = true;
     send(from, answer);
     hear(*sender, asked->header);
+    // Its connections were refused meanwhile, and it has tried a new one at each tick.
+    if (asked->is_after_restart && sender->pinged) ping(*sender);
   } else if (const auto* answer = message.as<ClusterPong>()) {
     hear(*sender, answer->header);
     if (answer->answers) hear_pong(*sender);

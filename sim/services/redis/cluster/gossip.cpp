@@ -27,7 +27,7 @@ void Cluster::check(Peer& peer) {
   const Duration half = options_.node_timeout / 2;
   if (peer.pinged && now() - peer.linked > options_.node_timeout && now() - *peer.pinged > half &&
       now() - peer.heard > half) {
-    server_->reopen(peer.id);  // perhaps the connection is at fault
+    server_->reconnect(peer.id);  // perhaps the connection is at fault
     peer.linked = now();
     send(peer.id, ClusterPing());
   }

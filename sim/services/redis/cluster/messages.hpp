@@ -24,6 +24,7 @@ struct BusHeader {
 
 struct ClusterPing : ServerMessageOf<op::cluster_ping> {
   BusHeader header;
+  bool is_after_restart = false;
 };
 struct ClusterPong : ServerMessageOf<op::cluster_pong> {
   BusHeader header;

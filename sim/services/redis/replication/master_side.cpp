@@ -135,6 +135,7 @@ void Replication::acknowledge() {
   auto ack = std::make_unique<ReplicaAck>();
   ack->link = link_;
   ack->offset = ack->value = offset_;
+  ack->fsynced = fsynced_offset();
   tell(master_, std::move(ack));
 }
 
@@ -146,6 +147,7 @@ void Replication::hear_ack(ProcessId from, const ReplicaAck& ack) {
     return tell(from, std::move(closed));
   }
   replica->acknowledged = std::max(replica->acknowledged, ack.offset);
+  replica->fsynced = std::max(replica->fsynced, ack.fsynced);
   replica->acknowledged_second = now_second();
   replica->heard = now();
   serve_waiting();
@@ -172,9 +174,13 @@ std::int64_t Replication::count_acknowledged(std::int64_t offset) const {
   });
 }
 
-std::int64_t Replication::acknowledged(ProcessId client) const {
-  return count_acknowledged(client.value < written_.size() ? written_[client.value] : 0);
+std::int64_t Replication::count_fsynced(std::int64_t offset) const {
+  return std::count_if(replicas_.begin(), replicas_.end(), [offset](const ReplicaState& replica) {
+    return replica.state == ReplicaState::State::online && replica.fsynced >= offset;
+  });
 }
+
+std::int64_t Replication::acknowledged(ProcessId client) const { return count_acknowledged(written_by(client)); }
 
 void Replication::ask_for_acks() {
   for (const ReplicaState& replica : replicas_) {
@@ -190,8 +196,7 @@ Reply Replication::wait(const Request& request, ProcessId client, MessageId mess
   const auto wanted = static_cast<std::int64_t>(request.token);
   const std::int64_t count = acknowledged(client);
   if (count >= wanted) return {.outcome = Outcome::yes, .value = count};
-  const std::int64_t offset = client.value < written_.size() ? written_[client.value] : 0;
-  waiting_.push_back({message, wanted, offset, request.argument == 0 ? 0 : now + request.argument});
+  waiting_.push_back({message, wanted, written_by(client), request.argument == 0 ? 0 : now + request.argument});
   ask_for_acks();
   return {.error = ReplyError::deferred};
 }

@@ -45,6 +45,7 @@ struct Replicate : ServerMessageOf<op::replicate> {
 struct ReplicaAck : ServerMessageOf<op::replica_ack> {
   Link link = 0;
   std::int64_t offset = 0;
+  std::int64_t fsynced = -1;  ///< FACK: so much of the stream is in its fsynced AOF
 };
 
 struct ReplicaGetAck : ServerMessageOf<op::replica_get_ack> {

@@ -3,16 +3,16 @@
 
 #include "sim/model/server.hpp"
 #include "sim/services/redis/facts.hpp"
+#include "sim/services/redis/persistence.hpp"
 #include "sim/services/redis/replication/replication.hpp"
 
 namespace lockstep::redis {
 
 // A try that got no answer, because the master was down, is repeated under its number: it may still be answered.
 void Replication::ask_master() {
-  if (link_state_ == LinkState::handshake)
-    server_->reopen(master_);
-  else
-    link_ = (Link{server_->life()} << 32) + ++links_;
+  if (link_state_ != LinkState::handshake) link_ = (Link{server_->life()} << 32) + ++links_;
+  server_->reconnect(master_);
+  asked_ = now();
   link_state_ = LinkState::handshake;
   auto hello = std::make_unique<ReplicaHello>();
   hello->link = link_;
@@ -45,6 +45,8 @@ void Replication::hear_sync(ProcessId from, const ReplicaSync& sync) {
     second_offset_ = -1;
     offset_ = sync.offset;
     backlog_.clear();
+    unsynced_.clear();
+    fsynced_ = -1;
   }
   recorder_->record({.kind = fact::replica_synchronized,
                      .outcome = partial ? Outcome::yes : Outcome::no,
@@ -93,6 +95,16 @@ void Replication::load(const Snapshot& data) {
       data_->apply(key, value, master_);
     }
   applying_ = false;
+}
+
+/// Called once a second, and for GETACK. So it may know of an fsync one call later than Redis, but never sooner.
+std::int64_t Replication::fsynced_offset() {
+  if (disk_ == nullptr || disk_->takes_snapshots()) return -1;
+  constexpr std::size_t unsynced_max = 64;  // an AOF that only the kernel flushes never catches up
+  if (unsynced_.size() < unsynced_max) unsynced_.emplace_back(data_->writes(), offset_);
+  for (; !unsynced_.empty() && disk_->has_fsynced(unsynced_.front().first); unsynced_.pop_front())
+    fsynced_ = unsynced_.front().second;
+  return fsynced_;
 }
 
 void Replication::lose_link() {

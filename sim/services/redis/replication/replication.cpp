@@ -30,6 +30,9 @@ void Replication::started(Server& server) {
   written_.clear();
   replicas_.clear();
   links_ = 0;
+  shutdown_at_.reset();
+  unsynced_.clear();
+  fsynced_ = -1;
   if (!ever_started_) {
     // The group is in step: one history, at zero, named by its master.
     ever_started_ = true;
@@ -46,7 +49,7 @@ void Replication::started(Server& server) {
     heard_ = now();
   } else if (is_replica()) {
     link_state_ = LinkState::none;
-    down_since_ = now();
+    down_since_.reset();
     id_ = 0;  // its place in the stream is not on its disk
   } else {
     id_ = new_id();
@@ -104,8 +107,17 @@ Task<void> Replication::cron() {
   }
 }
 
+bool Replication::delays_shutdown() {
+  if (!shutdown_at_ && !are_replicas_in_sync()) shutdown_at_ = now_ms() + shutdown_timeout / 1ms;
+  return shutdown_at_.has_value();
+}
+
+// Redis also sends GETACK, but that is itself a part of the stream, which only the next periodic ACK covers.
+bool Replication::are_replicas_in_sync() const { return count_acknowledged(offset_) == std::ssize(replicas_); }
+
 void Replication::tick() {
-  if (!is_replica()) {
+  if (shutdown_at_ && (now_ms() >= *shutdown_at_ || are_replicas_in_sync())) return server_->exit_gracefully();
+  if (!is_replica() && !shutdown_at_) {
     data_->sweep(now_ms());
     flush();
   }
@@ -129,8 +141,10 @@ void Replication::once_a_second() {
   if (is_replica()) {
     switch (link_state_) {
       case LinkState::none:
-      case LinkState::handshake:  // refused, or lost: another try
         ask_master();
+        break;
+      case LinkState::handshake:  // a refused connection is tried again at once; a SYN without an answer times out
+        if (!server_->is_retransmitting(master_) || now() - asked_ > timeout) ask_master();
         break;
       case LinkState::transfer:
       case LinkState::connected:
@@ -205,12 +219,14 @@ void Replication::report(ProcessId to) {
 }
 
 Duration Replication::link_down_for() const {
-  return is_replica() && !link_up() ? now() - down_since_ : Duration(0);
+  if (!is_replica() || link_up()) return Duration(0);
+  return down_since_ ? now() - *down_since_ : Duration(-1s);
 }
 
 Duration Replication::data_age() const {
   if (!is_replica()) return Duration(0);
-  return now() - (link_up() ? heard_ : down_since_);
+  if (link_up()) return now() - heard_;
+  return down_since_ ? now() - *down_since_ : Duration::max();
 }
 
 ProcessId Replication::find_node(std::string_view name) const {
@@ -237,7 +253,7 @@ void Replication::follow(ProcessId master) {
     }
     if (link_up()) down_since_ = now();
   } else {
-    down_since_ = now();
+    down_since_.reset();
   }
   link_state_ = LinkState::none;
   drop_all_replicas();  // they come back and learn the new history

@@ -17,6 +17,7 @@
 // replicationUnsetMaster, refreshGoodSlavesCount, waitCommand, processClientsWaitingReplicas).
 #pragma once
 
+#include <deque>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -46,12 +47,14 @@ struct ReplicationOptions {
 namespace redis {
 
 class ArgvDoor;
+class Persistence;
 
 class Replication : public Data::Observer {
  public:
   static constexpr Duration timeout = 60s;          // repl-timeout
   static constexpr Duration ping_period = 10s;      // repl-ping-replica-period
   static constexpr Duration full_sync_delay = 5s;   // repl-diskless-sync-delay
+  static constexpr Duration shutdown_timeout = 10s;  // shutdown-timeout
 
   /// `phase` draws when in each tenth of a second the cron runs.
   Replication(Data& data, Recorder& recorder, ProcessId self, const ReplicationOptions& options, Stream phase);
@@ -59,6 +62,11 @@ class Replication : public Data::Observer {
   // What befalls the node.
   void started(Server& server);
   void crashed(Ending how);
+  /// SIGTERM: whether it first waits until each replica has acknowledged the whole stream.
+  bool delays_shutdown();
+  bool is_shutting_down() const { return shutdown_at_.has_value(); }
+  /// Its disk, if it has one.
+  void keep_on(const Persistence* disk) { disk_ = disk; }
   /// Its memory is gone.
   void forget();
   /// False when the message is no business of this.
@@ -75,6 +83,10 @@ class Replication : public Data::Observer {
   Reply wait(const Request& request, ProcessId client, MessageId message, UnixMs now);
   /// How many replicas have the stream up to there.
   std::int64_t count_acknowledged(std::int64_t offset) const;
+  /// How many have it in their fsynced AOF.
+  std::int64_t count_fsynced(std::int64_t offset) const;
+  /// The offset after this client's last command.
+  std::int64_t written_by(ProcessId client) const { return client.value < written_.size() ? written_[client.value] : 0; }
   void ask_for_acks();
   /// Sessions of this door may WAIT as well.
   void serve(ArgvDoor* argv) { argv_ = argv; }
@@ -92,6 +104,7 @@ class Replication : public Data::Observer {
     std::int64_t acknowledged_second = 0;  // by the master's wall clock
     MonotonicTime heard{};
     MonotonicTime asked{};                 // for everything anew
+    std::int64_t fsynced = -1;
   };
   const std::vector<ReplicaState>& replicas() const { return replicas_; }
   std::int64_t offset() const { return offset_; }
@@ -104,8 +117,9 @@ class Replication : public Data::Observer {
   std::int32_t priority() const { return options_.priority; }
   std::int64_t min_replicas_to_write() const { return options_.min_replicas_to_write; }
   std::int64_t good_replicas() const { return good_replicas_; }
+  /// -1 s, as in INFO, if it has not been up since the node started or was a master.
   Duration link_down_for() const;
-  /// Since a replica last heard of its master; zero for one that is in step.
+  /// Since a replica last heard of its master; for ever if it has not.
   Duration data_age() const;
   ProcessId self() const { return self_; }
   /// A node by its name, or none; and the address that clients are told, such as "n2:6379".
@@ -145,6 +159,7 @@ class Replication : public Data::Observer {
   std::int64_t acknowledged(ProcessId client) const;
   void serve_waiting();
   void end_all_waits();
+  bool are_replicas_in_sync() const;
 
   // As a replica: replica_side.cpp.
   void ask_master();
@@ -154,6 +169,7 @@ class Replication : public Data::Observer {
   void load(const Snapshot& data);
   void lose_link();
   void acknowledge();
+  std::int64_t fsynced_offset();
   void hear_closed(ProcessId from, const LinkClosed& closed);
 
   void tell(ProcessId to, std::unique_ptr<ServerMessage> message);
@@ -187,12 +203,17 @@ class Replication : public Data::Observer {
   std::vector<Waiting> waiting_;
   int ticks_ = 0;
   std::int64_t seconds_ = 0;
+  std::optional<UnixMs> shutdown_at_;
 
   // A replica.
   LinkState link_state_ = LinkState::none;
   Link link_ = 0;
   MonotonicTime heard_{};      // from the master
-  MonotonicTime down_since_{};
+  std::optional<MonotonicTime> down_since_;  // nothing: its link has never been up
+  MonotonicTime asked_{};                    // for the stream
+  const Persistence* disk_ = nullptr;
+  std::deque<std::pair<std::uint64_t, std::int64_t>> unsynced_;  // Data::writes() at each offset that its AOF may lack
+  std::int64_t fsynced_ = -1;
 };
 
 }  // namespace redis

@@ -17,6 +17,7 @@ constexpr Ms convert_wait = 4 * hello_period;   ///< before a replica that claim
 constexpr Ms tilt_trigger = 2'000;           ///< a timer that fires so late, or before the last one, means TILT
 constexpr Ms tilt_period = 30'000;
 constexpr Ms link_age_min = 15'000;          ///< a link that does not answer is renewed when it is at least so old
+constexpr Ms hello_silence_max = 3 * hello_period;  ///< then the link on which hellos should come is renewed
 constexpr int timer_hz = 10;                 ///< ticks per second, plus up to 9 more at random
 
 }  // namespace lockstep::sentinel

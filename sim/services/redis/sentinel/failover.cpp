@@ -97,7 +97,7 @@ Watched* GroupState::best_replica(const Sentinel& self, Ms now) {
   for (std::size_t i = 1; i < nodes_.size(); ++i) {
     Watched& node = nodes_[i];
     if (node.down || !node.connected || now - node.last_available > 5 * ping_period) continue;
-    if (node.info.priority == 0 || node.info.is_master) continue;
+    if (node.info.priority == 0) continue;  // one that still calls itself a master is a candidate too
     if (now - node.info_received > info_age_max || node.info.link_down_for > disconnected_max) continue;
     if (best == nullptr || rank(node) < rank(*best)) best = &node;
   }
@@ -154,6 +154,7 @@ void GroupState::switch_to(Sentinel& self, ProcessId master, Ms now) {
   for (const Watched& node : nodes_)
     if (node.id != master) nodes.emplace_back(node.id, false, now);
   nodes_ = std::move(nodes);
+  for (const Watched& node : nodes_) self.reopen_.push_back(node.id);
   for (Opinion& opinion : opinions_) opinion = {.hello_sent = opinion.hello_sent};
   objectively_down_ = false;
   failover_start_ = 0;

@@ -60,6 +60,8 @@ class GroupState {
   void hear_opinion(std::size_t peer, const SentinelMessage& message, Ms now);
   SentinelMessage answer(Sentinel& self, const SentinelMessage& question, Ms now);
   void link_lost(ProcessId node);
+  /// At the next tick.
+  void say_hello_soon(std::size_t peer) { opinions_[peer].hello_sent = 0; }
 
   ProcessId advertised_master() const;
 

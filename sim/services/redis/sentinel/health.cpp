@@ -183,7 +183,8 @@ void GroupState::hear_info(Sentinel& self, ProcessId from, const NodeInfo& info,
   node->info_received = now;
   if (info.is_master != node->info.is_master) node->role_since = now;
   if (!info.is_master && (node->info.is_master || info.master != node->info.master)) node->master_since = now;
-  node->info = info;
+  // A master's INFO has neither a replica's offset nor its priority.
+  node->info = info.is_master ? NodeInfo{.is_master = true, .offset = node->info.offset, .priority = node->info.priority} : info;
   if (self.tilt_ || is_master) return;
 
   if (info.is_master) {

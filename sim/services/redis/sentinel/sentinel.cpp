@@ -15,6 +15,7 @@ Sentinel::Sentinel(ProcessId self, std::vector<ProcessId> peers, const Settings&
 void Sentinel::start(Ms now) {
   tilt_ = false;
   previous_tick_ = now;
+  links_.assign(peers_.size(), {now, now});
   outgoing_.clear();
   facts_.clear();
   for (GroupState& group : groups_) group.start(*this, now);
@@ -22,7 +23,18 @@ void Sentinel::start(Ms now) {
 
 void Sentinel::tick(Ms now) {
   check_tilt(now);
+  if (!tilt_) renew_silent_links(now);
   for (GroupState& group : groups_) group.tick(*this, now);
+}
+
+// Otherwise hellos would wait out TCP's backoff after a partition, and a stale sentinel would demote the new master.
+void Sentinel::renew_silent_links(Ms now) {
+  for (std::size_t peer = 0; peer < links_.size(); ++peer) {
+    if (now - links_[peer].connected_at <= link_age_min || now - links_[peer].heard <= hello_silence_max) continue;
+    links_[peer].connected_at = now;
+    reopen_.push_back(peers_[peer]);
+    for (GroupState& group : groups_) group.say_hello_soon(peer);
+  }
 }
 
 void Sentinel::check_tilt(Ms now) {
@@ -52,6 +64,8 @@ void Sentinel::hear(ProcessId from, const SentinelMessage& message, Ms now) {
     }
     return;
   }
+  for (std::size_t peer = 0; peer < links_.size(); ++peer)
+    if (peers_[peer] == from) links_[peer].heard = now;
   if (message.group >= groups_.size()) return;
   GroupState& group = groups_[message.group];
   if (message.kind == MessageType::hello) return group.hear_hello(*this, message, now);

@@ -13,7 +13,8 @@
 // Source: redis/redis 7.0, src/sentinel.c; redis.io, Sentinel.
 //
 // Left out: discovery (the groups and the other sentinels are known from the start), names and passwords,
-// notification scripts, and hello messages by way of the nodes (sentinels speak to each other directly).
+// notification scripts, and hello messages by way of the nodes (sentinels speak to each other directly, and
+// renew a silent link as they would renew their subscription at a node).
 #pragma once
 
 #include <utility>
@@ -61,7 +62,7 @@ class Sentinel {
 
   /// What it wants to send, to be taken away by the caller.
   std::vector<Outgoing> take_messages() { return std::exchange(outgoing_, {}); }
-  /// Nodes whose connection it wants to close and open anew.
+  /// Nodes and sentinels whose connection it wants to close and open anew.
   std::vector<ProcessId> take_reopened() { return std::exchange(reopen_, {}); }
   /// What happened; process and time are left to the caller.
   std::vector<Fact> take_facts() { return std::exchange(facts_, {}); }
@@ -70,12 +71,17 @@ class Sentinel {
   friend class GroupState;
 
   void check_tilt(Ms now);
+  void renew_silent_links(Ms now);
   void send(ProcessId to, const SentinelMessage& message) { outgoing_.push_back({to, message}); }
   void record(const Fact& fact) { facts_.push_back(fact); }
   Ms random_desync();
 
   ProcessId self_;
   std::vector<ProcessId> peers_;
+  struct PeerLink {
+    Ms connected_at = 0, heard = 0;
+  };
+  std::vector<PeerLink> links_;  // in the order of the peers
   Settings settings_;
   Stream draws_;
   std::uint64_t current_epoch_ = 0;

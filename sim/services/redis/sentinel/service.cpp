@@ -39,7 +39,7 @@ void SentinelService::act() {
     fact.process = self_;
     recorder_->record(fact);
   }
-  for (const ProcessId node : machine_->take_reopened()) server_->reopen(node);
+  for (const ProcessId node : machine_->take_reopened()) server_->reconnect(node);
   for (const Sentinel::Outgoing& outgoing : machine_->take_messages())
     server_->send(outgoing.to, message_of(outgoing.message));
   for (std::size_t i = 0; i < subscribers_.size();) {

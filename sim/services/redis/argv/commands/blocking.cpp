@@ -73,6 +73,7 @@ std::optional<RespReply> serve_blocked(Engine& engine, Connection& session, std:
 }
 
 RespReply timeout_reply(const Engine& engine, const Wait& wait) {
+  if (wait.kind == Wait::For::aof) return engine.aof_reply(wait.aof);
   if (wait.kind != Wait::For::replicas) return nil_array();
   return integer(engine.replication() == nullptr ? 0 : engine.replication()->count_acknowledged(wait.offset));
 }

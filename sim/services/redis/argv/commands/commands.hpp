@@ -267,6 +267,7 @@ RespReply unlink(Call& call);
 RespReply unsubscribe(Call& call);
 RespReply unwatch(Call& call);
 RespReply wait(Call& call);
+RespReply waitaof(Call& call);
 RespReply watch(Call& call);
 RespReply xack(Call& call);
 RespReply xadd(Call& call);

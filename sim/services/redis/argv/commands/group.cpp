@@ -12,6 +12,7 @@
 
 #include "sim/services/redis/argv/commands/commands.hpp"
 #include "sim/services/redis/argv/engine.hpp"
+#include "sim/services/redis/persistence.hpp"
 #include "sim/services/redis/replication/replication.hpp"
 
 namespace lockstep::redis::commands {
@@ -136,6 +137,32 @@ RespReply wait(Call& call) {
                                    .count = replicas,
                                    .until = timeout == 0 ? 0 : call.now() + timeout,
                                    .offset = offset});
+  if (group != nullptr) group->ask_for_acks();
+  return no_reply();
+}
+
+RespReply waitaof(Call& call) {
+  std::int64_t local = 0, replicas = 0, timeout = 0;
+  if (Call::Problem problem = call.read_integer(1, local)) return std::move(*problem);
+  if (local != 0 && local != 1) return error("ERR value is out of range, value must between 0 and 1");
+  if (Call::Problem problem = call.read_integer(2, replicas, 0, INT64_MAX, "ERR value is out of range, must be positive"))
+    return std::move(*problem);
+  if (Call::Problem problem = call.read_integer(3, timeout, INT64_MIN, INT64_MAX - call.now(),
+                                                "ERR timeout is not an integer or out of range"))
+    return std::move(*problem);
+  if (timeout < 0) return error("ERR timeout is negative");
+  Replication* group = call.engine.replication();
+  const Persistence* disk = call.engine.disk();
+  if (group != nullptr && group->is_replica())
+    return error(
+        "ERR WAITAOF cannot be used with replica instances. Please also note that writes to replicas are just local and "
+        "are not propagated.");
+  if (local == 1 && (disk == nullptr || disk->takes_snapshots()))
+    return error("ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
+  const AofWaits::Demand demand{local == 1, replicas, call.engine.data().writes(), call.session.written};
+  if (AofWaits::count(disk, group, demand).meet(demand) || call.session.blocking_denied || call.scripted)
+    return call.engine.aof_reply(demand);
+  call.engine.block(call.session, {.kind = Wait::For::aof, .until = timeout == 0 ? 0 : call.now() + timeout, .aof = demand});
   if (group != nullptr) group->ask_for_acks();
   return no_reply();
 }
