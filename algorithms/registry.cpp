@@ -17,7 +17,8 @@ Algorithm described(Algorithm algorithm) {
   // A lock that blocks waits in one attempt, and one that retries by itself has its library's delays.
   if (algorithm.uses("retry_delay") && !algorithm.retries_itself && algorithm.blocks != &always_blocks)
     algorithm.options.emplace_back("backoff");
-  if (algorithm.uses("wait")) algorithm.options.emplace_back("waitaof");
+  // To a user's lock, "wait" only says what its own code does.
+  if (algorithm.uses("wait") && !algorithm.terms_are_declared) algorithm.options.emplace_back("waitaof");
   for (const Setting& row : lock_settings.rows) {
     const ObjectSettings* own = row.type == ValueType::own ? algorithm.defaults.own.settings() : nullptr;
     if (own == nullptr && !algorithm.uses(row.name)) continue;

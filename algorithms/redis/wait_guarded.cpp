@@ -22,7 +22,7 @@ Task<AcquireResult> WaitGuarded::acquire(Client& client, Resource resource) {
     const Duration timeout = waits_forever ? Client::no_timeout : asked.timeout + options_.node_timeout;
     AskAll round = client.ask_all(nodes_, wait, timeout);
     confirmed = 0;
-    for (const Reply& reply : co_await round) confirmed += reply.yes() ? 1 : 0;
+    for (const Reply& reply : co_await round) confirmed += (is_aof ? reply.yes() : !reply.unknown() && reply.value >= asked.replicas) ? 1 : 0;
   }
   const bool in_time = client.now(result.lease.valid_until.clock) < result.lease.valid_until;
   notes.result(LockLine::wait, static_cast<std::int64_t>(confirmed), in_time ? 1 : 0);

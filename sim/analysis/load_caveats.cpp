@@ -26,6 +26,10 @@ std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Expectations
         "the lock is overloaded: the queue keeps growing" +
             (is_one ? fmt::format(", to {} of {} acquires", load.waiting_at_end, load.acquires) : "") +
             ", so a longer run has longer waits");
+  else if (load.is_overloaded())
+    add(CaveatKind::overloaded,
+        "the queue is still growing when the runs end: the lock is overloaded, or the runs are too short for a steady "
+        "state");
   else if (100 * load.queued > load.acquires)
     add(CaveatKind::client_limit,
         "over 1 % of the arrivals waited for a free client, so \"max_clients\" decides their waits. Raise it, unless "

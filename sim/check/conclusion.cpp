@@ -171,8 +171,12 @@ std::string abandoned_work_in(const Trace& trace) {
 }
 
 /// "the store rejected alice's stale write"; empty when it refused nothing.
-std::string refusals_in(const Trace& trace, const StoreUse& use) {
+/// `has_one_holder`: with tokens out of order, it is a rightful holder whose token is too low.
+std::string refusals_in(const Trace& trace, const StoreUse& use, bool has_one_holder) {
   if (use.refused == 0) return "";
+  if (has_one_holder && use.writes)
+    return fmt::format("the store rejected {} write{} from {} for too low a token", use.refused, use.refused == 1 ? "" : "s",
+                       names_of(trace, use.whose));
   const std::string_view what = use.writes ? "stale write" : "stale fencing token";
   if (use.refused == 1) return fmt::format("the store rejected {}'s {}", trace.name_of(use.whose.front()), what);
   return fmt::format("the store rejected {} {}s from {}", use.refused, what, names_of(trace, use.whose));
@@ -205,7 +209,8 @@ Conclusion conclusion_of(const Trace& trace, std::span<const Violation> violatio
   if (std::size_t& lost = counts[static_cast<std::size_t>(Check::lost_update)]; lost > 0)
     lost = static_cast<std::size_t>(std::max<std::int64_t>(count_lost_updates(trace), 1));
   const StoreUse use = store_use(trace);
-  const std::string refused = refusals_in(trace, use);
+  const std::string refused = refusals_in(trace, use, counts[static_cast<std::size_t>(Check::token_order)] > 0 &&
+ counts[static_cast<std::size_t>(Check::mutual_exclusion)] == 0);
   const auto in_both = [](const std::string& text) { return Conclusion{text, text}; };
   switch (harm_of(violations)) {
     case Harm::none: {

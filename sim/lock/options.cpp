@@ -41,14 +41,14 @@ constexpr ObjectSettings wait_settings =
         .say("for {replicas} of the replicas, timeout {timeout}");
 
 constexpr Setting wait_aof_rows[] = {
-    setting<&WaitAofOptions::local>("local", "the node itself must have fsynced the grant").say("the node's fsync", "no fsync of the node"),
+    setting<&WaitAofOptions::local>("local", "the node itself must have fsynced the grant"),
     setting<&WaitAofOptions::replicas>("replicas", "number of replicas that must have fsynced it").from(0, 1'000),
     setting<&WaitAofOptions::timeout>("timeout", "how long the node waits for that"),
 };
 constexpr ObjectSettings wait_aof_settings =
     describes<WaitAofOptions>("waitaof", "An fsync of every grant (WAITAOF)", wait_aof_rows)
         .expecting("an object such as {\"local\": true, \"replicas\": 0, \"timeout\": \"2s\"}")
-        .say("for {local} and {replicas} of the replicas, timeout {timeout}");
+        .say("local {local}, replicas {replicas}, timeout {timeout}");
 
 constexpr Word jitters[] = {{"none", "the whole delay"},
                             {"full", "uniform between 0 and the delay"},

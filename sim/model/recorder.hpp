@@ -30,6 +30,10 @@ class Recorder {
 
   /// From now on events about `key` are recorded as events about `lock`: for a library that prefixes its keys.
   void record_as(Resource key, Resource lock);
+  /// That of record_as(), or else the key itself.
+  Resource lock_of(Resource key) const {
+    return key.value < lock_of_key_.size() && lock_of_key_[key.value] ? lock_of_key_[key.value] : key;
+  }
 
   /// Records a fact of the present instant.
   void record(const Fact& fact) {

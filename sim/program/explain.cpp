@@ -1,5 +1,6 @@
 // `lockstep explain`: the cause of a failure, its thresholds, and what would have prevented it.
 #include "sim/search/explain/explain.hpp"
+#include "sim/report/progress.hpp"
 
 #include <fmt/format.h>
 
@@ -27,6 +28,7 @@ namespace {
 struct ExplainArguments {
   TimingTexts timing;
   std::string folder;  ///< for the experiments' scenarios
+  std::string budget;  ///< empty: no limit on time
   bool details = false;
   std::size_t jobs = default_jobs();
 };
@@ -165,9 +167,19 @@ int explain_command(const ChosenFailure& chosen, const ExplainArguments& argumen
     if (error || cannot_write(arguments.folder + "/.probe"))
       return refuse(context.console, "explain", "--save: cannot write to the folder " + quote(arguments.folder));
   }
+  const Typed<Duration> budget = parse_typed_duration(arguments.budget.empty() ? "24h" : arguments.budget);
+  if (budget.value.value_or(0s) <= 0s)
+    return refuse(context.console, "explain", "--budget: " + (budget.value ? "expected more than zero" : budget.error));
+  const auto should_stop = [is_interrupted = run_counter(context), stopwatch = Stopwatch(),
+                            seconds = std::chrono::duration<double>(budget.value.value_or(0s)).count()] {
+    return is_interrupted() || stopwatch.seconds() >= seconds;
+  };
   const Explanation explanation =
       explain(chosen.scenario, chosen.failure,
-              {.source = chosen.source, .should_stop = run_counter(context), .timing = timing, .jobs = arguments.jobs});
+              {.source = chosen.source, .should_stop = should_stop, .timing = timing, .jobs = arguments.jobs});
+  if (!explanation.is_complete && !context.is_interrupted())
+    context.console.err << "The time budget of " << arguments.budget
+                        << " ended the experiments, so some are missing.\n";
   Console console =
       brief_unless(arguments.details || !arguments.folder.empty() || !chosen.out.empty(), context.console);
   ExperimentCommands commands(chosen, arguments.folder);
@@ -179,7 +191,7 @@ int explain_command(const ChosenFailure& chosen, const ExplainArguments& argumen
   else if (const auto problem = write_file(chosen.out, text))
     return refuse(console, "explain", *problem);
   if (commands.problem) return refuse(console, "explain", *commands.problem);
-  return explanation.is_complete ? as_expected : interrupted;
+  return explanation.is_complete || !context.is_interrupted() ? as_expected : interrupted;
 }
 
 }  // namespace
@@ -193,6 +205,9 @@ Action add_explain(CLI::App& app, const CommandContext& context) {
   const auto arguments = std::make_shared<ExplainArguments>();
   add_timing_options(*command, arguments->timing);
   command->add_flag("--details", arguments->details, "Also each experiment, with its command");
+  command
+      ->add_option("--budget", arguments->budget, "Stop after this long, and report what was found (default: no limit)")
+      ->type_name("TIME");
   command->add_option("--jobs", arguments->jobs, "Number of parallel runs (default: one per core)")
       ->type_name("N")
       ->check(CLI::Range(1, 1024).description(""));

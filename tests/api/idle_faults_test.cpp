@@ -34,6 +34,8 @@ TEST_CASE("each kind of fault is a caveat if it is aimed at an idle process, and
     std::vector<Json> faults = faults_aimed_at(node);
     faults.push_back({{"cache_fill", node}, {"keys", "5000/s"}, {"for", "2s"}});
     faults.push_back({{"slow_script", node}, {"for", "3s"}});
+    faults.push_back({{"delete_key", "job"}, {"on", node}});
+    faults.push_back({{"flush", node}});
     for (const Json& fault : faults) {
       INFO(fault.dump());
       CHECK(is_flagged(fault) == (node == "n2"));

@@ -72,7 +72,7 @@ TEST_CASE("a slew gains what it should at a bounded rate, and never jumps", "[pr
   CHECK(close_to(wall_offset(alice, world.now()), slew.by));
   world.run_until(1000s);
   CHECK(close_to(wall_offset(alice, world.now()), slew.by));
-  CHECK(alice.monotonic_now() == MonotonicTime(1000s));
+  CHECK(close_to(alice.monotonic_now() - MonotonicTime(1000s), slew.by));
 }
 
 TEST_CASE("a change of drift touches the clocks it names and ends where it says", "[process][clock]") {

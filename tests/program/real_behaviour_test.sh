@@ -114,6 +114,10 @@ FILE
 fails power.json
 passes power.json --with '/algorithm/waitaof={}'
 passes power.json --with '/algorithm={"lua": "waitaof.lua", "ttl": "10s"}'
+status 2 "$lockstep" run power.json --with '/algorithm={"lua": "waitaof.lua", "waitaof": {}}'
+{ echo 'key_prefix = "lock:"' && sed 's/"SET", name/"SET", key_prefix .. name/; s/1, lease.name/1, key_prefix .. lease.name/; s/{ token/{ name = name, token/' waitaof.lua; } >prefix.lua
+fails power.json --with '/algorithm={"lua": "prefix.lua", "ttl": "10s"}' --with "$(with_fault '{"at": "2s", "delete_key": "job"}')"
+says out "An operator deleted the holder's key"
 status 2 "$lockstep" run power.json --with '/algorithm/waitaof={}; /nodes/persistence/fsync=no'
 passes power.json --with '/nodes/names=["n1", "r"]; /nodes/replica_of=n1; /algorithm/waitaof={"local": false, "replicas": 1, "timeout": "4s"}' \
   --with '/expect/numbers={"acquisitions": "== 3", "first_grant.alice": "> 1s"}; /faults=[]'
@@ -142,6 +146,8 @@ says text "but clients can wait too long, with an fsync on every write"
 explained pair.json --timing fixed --details --with '/duration=5min; /nodes={"count": 2}; /algorithm/name=redlock' \
   --with "$(with_fault '{"at": "0s", "crash": "n2"}')"
 says text "with 3 nodes"
+explained sigterm.json --with /faults/0/for=20s --budget 1ms
+says err "The time budget of 1ms ended the experiments"
 
 # choose takes ordinary questions.
 chosen() {

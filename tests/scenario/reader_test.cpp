@@ -560,7 +560,7 @@ TEST_CASE("the algorithm: messages", "[reader][messages]") {
       {R"({"algorithm": {"name": "redlock", "ttl": 10000}})",
        "/algorithm/ttl: expected a duration with a unit (ns, us, ms, s, min, h), found the number 10000"},
       {R"({"algorithm": {"name": "setnx", "ttl": "10s"}})",
-       "/algorithm/ttl: is not used by setnx, which uses node_timeout, retry_count, retry_delay, backoff, fencing, wait, place"},
+       "/algorithm/ttl: is not used by setnx, which uses node_timeout, retry_count, retry_delay, backoff, fencing, wait, waitaof, place"},
       {R"({"algorithm": {"name": "redlock", "retry_count": "always"}})",
        "/algorithm/retry_count: expected a whole number or \"forever\", found \"always\""},
       {R"({"algorithm": {"name": "redlock", "drift_factor": 2}})",
@@ -589,7 +589,7 @@ TEST_CASE("faults: messages", "[reader][messages]") {
       {R"({"faults": [{"at": "1s"}]})",
        "/faults/0: expected one of \"stop\", \"pause\", \"suspend\", \"slow\", \"crash\", \"restart\", \"partition\", "
        "\"slow_link\", \"loss\", \"stall\", \"step_clock\", \"slew_clock\", \"drift\", \"slow_server\", "
-       "\"power_loss\", \"shutdown\", \"slow_command\", \"cache_fill\", \"move_slot\" or \"slow_script\" to say what happens, found none of them"},
+       "\"power_loss\", \"shutdown\", \"slow_command\", \"cache_fill\", \"move_slot\", \"slow_script\", \"delete_key\" or \"flush\" to say what happens, found none of them"},
       {R"({"faults": [{"at": "61s", "stop": "alice"}]})",
        "/faults/0/at: expected a time before the end of the run (60s), found \"61s\""},
       {R"({"faults": [{"at": "1s", "after": "1s", "stop": "alice"}]})",
@@ -643,11 +643,11 @@ TEST_CASE("faults: messages", "[reader][messages]") {
       {R"({"faults": [{"when": {"client": "alice"}, "stop": "alice"}]})",
        "/faults/0/when: expected one of \"acquires\", \"acquired\", \"refused\", \"extended\", \"releases\", "
        "\"released\", "
-       "\"sends\", \"receives\", \"executes\" or \"fact\", found none of them"},
+       "\"sends\", \"receives\", \"executes\", \"before_write\" or \"fact\", found none of them"},
       {R"({"faults": [{"when": {"acquires": "file", "acquired": "file"}, "stop": "alice"}]})",
        "/faults/0/when: expected only one of \"acquires\", \"acquired\", \"refused\", \"extended\", \"releases\", "
        "\"released\", "
-       "\"sends\", \"receives\", \"executes\" or \"fact\", found \"acquires\" and \"acquired\""},
+       "\"sends\", \"receives\", \"executes\", \"before_write\" or \"fact\", found \"acquires\" and \"acquired\""},
       {R"({"faults": [{"when": {"acquired": "file", "peer": "n1"}, "stop": "alice"}]})",
        "/faults/0/when/peer: has no effect with \"acquired\""},
       {R"({"faults": [{"when": {"fact": "grantd"}, "stop": "alice"}]})",

@@ -57,6 +57,13 @@ TEST_CASE("costs: a queue that keeps growing is overloaded, and arrivals that ra
   const std::string short_runs = "/duration=2min";
   CHECK(CostSweep(single_server_queue, {short_runs}).caveats().empty());
   CHECK(CostSweep(single_server_queue, {short_runs, "/populations/r/rate=12.5/s"}).caveats().contains("overloaded"));
+  // At 105 %, no single short run shows it.
+  CHECK(CostSweep(single_server_queue, {"/duration=60s", "/warm_up=5s", "/populations/r/rate=10.5/s",
+                                        "/populations/r/hold=100ms", "/experiment/runs=40"})
+            .caveats() == Kinds{"overloaded"});
+  CHECK(
+      CostSweep(single_server_queue, {short_runs, R"(/faults=[{"at": "5s", "pause": "n1", "for": "1s"}])"}).caveats() ==
+      Kinds{"ineffective_setting"});
   const std::string finite = "/populations/r/max_clients=null";
   CHECK(CostSweep(single_server_queue, {short_runs, finite, "/populations/r/count=400"}).caveats() ==
         Kinds{"workload_ended"});

@@ -182,8 +182,9 @@ void paint_curves(const Chart& chart, const Area& area, const Canvas& canvas) {
 
   // Side by side, so that a curve does not hide one with the same values.
   const auto rows = static_cast<float>(chart.rows.labels.size());
-  const float apart =
-      is_lines ? 0 : std::min({em * 0.3F, em * 1.6F / rows, area.width() / static_cast<float>(xs.size()) / rows / 3});
+  float gap = area.width();
+  for (std::size_t i = 1; i < xs.size(); ++i) gap = std::min(gap, xs[i] - xs[i - 1]);
+  const float apart = is_lines ? 0 : std::min({em * 0.2F, em * 0.8F / rows, gap / rows / 6});
   for (std::size_t row = 0; row < chart.rows.labels.size(); ++row)
     paint_curve(chart, row, xs, apart * (static_cast<float>(row) - (rows - 1) / 2), scale, canvas);
 }

@@ -128,7 +128,7 @@ void Meter::add(const AcquireRecord& record) {
   if (query_->sink) query_->sink(record);
   const bool is_measured = is_measured_[record.client.value];
   if (is_measured && !costs.over_time.empty()) add_over_time(record);
-  const TrueTime quarter(costs.length / 4);
+  const TrueTime quarter(std::clamp(costs.warm_up, costs.length / 4, costs.length / 2));  // or the warm-up, if longer
   ++costs.acquires;
   costs.queued += record.was_queued ? 1U : 0U;
   costs.waiting_at_quarter += record.start <= quarter && record.end > quarter ? 1U : 0U;

@@ -22,14 +22,30 @@ bool keeps_growing(const Costs& costs) {
 void Load::add(const Costs& costs, const Run& run, const Scenario& scenario) {
   const Duration active = costs.locks.last_activity.since_zero();
   const bool has_ended = costs.acquires > 0 && active < costs.length - costs.length / 10;
+  const auto [shorter, longer] = std::minmax(costs.waiting_at_quarter, costs.waiting_at_end);
+  const bool is_open = has_steady_arrivals(scenario);
   merge({.runs = 1,
-         .overloaded = has_steady_arrivals(scenario) && keeps_growing(costs) ? 1U : 0U,
+         .overloaded = is_open && keeps_growing(costs) ? 1U : 0U,
          .ended_early = has_ended ? 1U : 0U,
          .acquires = costs.acquires,
          .queued = costs.queued,
          .waiting_at_end = costs.waiting_at_end,
          .active_ms = has_ended ? static_cast<std::uint64_t>(active / 1ms) : 0,
-         .late_overlaps = run.late_overlaps() > 0 ? 1U : 0U});
+         .late_overlaps = run.late_overlaps() > 0 ? 1U : 0U,
+         .waiting_at_quarter = is_open ? costs.waiting_at_quarter : costs.waiting_at_end,
+         .squared_growth = is_open ? (longer - shorter) * (longer - shorter) : 0});
+}
+
+bool Load::is_overloaded() const {
+  constexpr std::uint64_t runs_min = 5;
+  constexpr double standard_errors = 3.5;
+  if (2 * overloaded > runs) return true;
+  if (runs < runs_min) return false;
+  const auto count = static_cast<double>(runs);
+  const double early = static_cast<double>(waiting_at_quarter) / count;
+  const double growth = static_cast<double>(waiting_at_end) / count - early;
+  const double variance = (static_cast<double>(squared_growth) - count * growth * growth) / (count - 1);
+  return growth > 1 + early / 4 && growth > standard_errors * std::sqrt(std::max(variance, 0.0) / count);
 }
 
 void Load::merge(const Load& other) {
@@ -41,6 +57,8 @@ void Load::merge(const Load& other) {
   waiting_at_end += other.waiting_at_end;
   active_ms += other.active_ms;
   late_overlaps += other.late_overlaps;
+  waiting_at_quarter += other.waiting_at_quarter;
+  squared_growth += other.squared_growth;
 }
 
 }  // namespace lockstep::cost

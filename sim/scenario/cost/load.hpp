@@ -12,6 +12,11 @@ struct Load {
   std::uint64_t acquires = 0, queued = 0, waiting_at_end = 0;
   std::uint64_t active_ms = 0;      ///< until the last activity of the runs that ended early
   std::uint64_t late_overlaps = 0;  ///< runs with two holders after the end of the trace
+  /// Of arrivals: the queue after a quarter of the run, and the square of its change from then to the end.
+  std::uint64_t waiting_at_quarter = 0, squared_growth = 0;
+
+  /// In most runs by themselves, or on average and by more than chance.
+  bool is_overloaded() const;
 
   void add(const Costs& costs, const Run& run, const Scenario& scenario);
   void merge(const Load& other);

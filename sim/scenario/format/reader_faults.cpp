@@ -346,6 +346,8 @@ void read_what(ObjectCursor& object, const FaultWord& word, FaultSpec& fault, Re
     case FaultKind::slow_server:
       if (const auto times = object.take("times")) {
         fault.factor = times->number(0.001, 1e6, "a factor from 0.001 to 1000000").value_or(1);
+        if (fault.factor < 1)
+          reading.notes.insert("A fault with \"times\" below 1 makes its target faster. For a tenth of the speed, use 10.");
       } else {
         object.missing("times", "the slowdown factor");
       }

@@ -13,6 +13,16 @@
 namespace lockstep {
 namespace {
 
+/// Clients that were refused a lock, and never got it. They no longer wait, but nor is their work done.
+std::size_t given_up(const Run& run) {
+  std::set<std::pair<ProcessId, Resource>> refused;
+  for (const Acquisition& one : run.history.acquisitions())
+    if (one.refused) refused.emplace(one.client, one.resource);
+  for (const Acquisition& one : run.history.acquisitions())
+    if (one.granted) refused.erase({one.client, one.resource});
+  return refused.size();
+}
+
 std::set<std::string_view> acquired_locks(const Run& run) {
   std::set<std::string_view> locks;
   for (const Holding& holding : run.history.beliefs()) locks.insert(run.trace.name_of(holding.resource));
@@ -218,7 +228,7 @@ std::optional<Experiment> Experimenter::perform(Experiment experiment, bool is_s
     experiment.effect = Effect::nobody_acquires;
   else if (misses_a_fault(*scenario, *done))
     experiment.effect = Effect::fault_missed;
-  else if (abandons_work(*scenario, *done))
+  else if (abandons_work(*scenario, *done) || (is_liveness(failure_.check) && given_up(*done) > given_up(baseline_)))
     experiment.effect = Effect::work_not_done;
   else if (is_coincidence(*scenario, experiment))
     experiment.effect = Effect::coincidental;

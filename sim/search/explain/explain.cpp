@@ -302,10 +302,9 @@ class FailureExplainer {
         continue;
       }
       search_->examine(*tried);
-      if (helps(tried->effect))
-        add_remedy(*tried);
-      else if (i < without_numbers)
-        budget.defeated.push_back(option.what);
+      if (!helps(tried->effect) && i >= without_numbers) continue;
+      if (!helps(tried->effect)) budget.defeated.push_back(option.what);
+      add_remedy(*tried);
     }
   }
 

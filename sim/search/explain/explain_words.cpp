@@ -205,6 +205,8 @@ std::vector<std::string> summary_sentences(const Explanation& explanation, bool 
     if (has_ttl_threshold && remedy.changes.front().pointer == "/algorithm/ttl" &&
         (remedy.changes.size() == 1 || !helps(remedy.effect)))
       continue;
+    const std::vector<std::string>& defeated = explanation.options.defeated;
+    if (std::count(defeated.begin(), defeated.end(), remedy.what) > 0) continue;
     if (helps(remedy.effect)) {
       improvements.add(remedy, remedy.what + std::string(caveat_of(remedy.scope ? &*remedy.scope : nullptr)),
                        !has_breach);
@@ -233,7 +235,7 @@ std::vector<std::string> summary_sentences(const Explanation& explanation, bool 
   if (is_uncaught) lines.emplace_back("Handle this error, in the library or around it.");
   has_remedy = has_remedy || is_uncaught;
   if (!has_remedy && explanation.is_complete)
-    lines.emplace_back(explanation.remedies.empty()
+    lines.emplace_back(explanation.remedies.empty() && explanation.options.tried == 0
                            ? "No remedy was tried: none of the known ones fits this lock and cause."
                        : by_other_cause.empty() ? "No remedy was found among those tried."
                                                 : "No single change was shown to prevent every failure.");
@@ -250,7 +252,8 @@ std::vector<std::string> summary_sentences(const Explanation& explanation, bool 
         fmt::format(" But at another timing or fault target, it fails for another cause: {}.", name_of(cause));
   }
   add_alternatives(lines, "This run improves", explanation.options.defeated);
-  if (!explanation.options.defeated.empty()) lines.back() += " But it fails at another timing or fault target.";
+  if (!explanation.options.defeated.empty())
+    lines.back() += " But it fails at another timing or fault target: see --details.";
   add_alternatives(lines, "It still fails", useless);
   add_alternatives(lines, "The job is left unfinished", abandoning);
   add_alternatives(lines, "It fails in another way", different);

@@ -98,7 +98,7 @@ constexpr OwnFault faults[] = {
      .make = [](const Values&, Resource) -> std::shared_ptr<const ServiceFault> { return std::make_shared<SlowScript>(); }},
     // No lock survives these, so a search would learn nothing from them.
     {.name = "delete_key",
-     .text = "an operator deletes the key with this lock's name (DEL); a replica refuses",
+     .text = "an operator deletes this lock's key (DEL); a replica refuses",
      .kind = delete_key,
      .make = make_deletion,
      .searched = "",

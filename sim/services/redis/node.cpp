@@ -254,9 +254,9 @@ bool RedisNode::delays_shutdown() { return replication_ && replication_->delays_
 void RedisNode::delete_keys(Resource key) {
   if ((persistence_ && persistence_->loading()) || (replication_ && replication_->refuses_writes() != ReplyError::none)) return;
   const UnixMs now = server_->wall_now().ns() / 1'000'000;
-  if (key) data_.remove_for_operator(key, now);
-  for (unsigned database = 0; database < redis::KeyNames::databases && !key; ++database)
-    for (const Resource each : data_.names().keys_of(database)) data_.remove_for_operator(each, now);
+  for (unsigned database = 0; database < redis::KeyNames::databases; ++database)
+    for (const Resource each : data_.names().keys_of(database))
+      if (!key || server_->recorder().lock_of(each) == key) data_.remove_for_operator(each, now);
   if (persistence_) persistence_->changes_applied();
   // FLUSHALL writes a snapshot if there are save points.
   if (persistence_ && !key && persistence_->has_save_points()) persistence_->save_now();

@@ -76,7 +76,7 @@ class RedisNode : public Service {
   // Faults of its own: see faults.hpp.
   /// An operator has the slot of this key moved here from its present owner, which takes `length` beyond the transfer.
   void take_slot(Resource key, Duration length);
-  /// An operator's DEL, or without a key FLUSHALL.
+  /// An operator's DEL of this lock's key, whatever its prefix; without one, FLUSHALL.
   void delete_keys(Resource key);
   /// Other users begin to write, until they end.
   void begin_pressure(const redis::Pressure& pressure);

@@ -9,6 +9,7 @@
 #include "sim/analysis/programs.hpp"
 #include "sim/input/problem.hpp"
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/vocabulary.hpp"
 #include "sim/scenario/variant.hpp"
 #include "sim/sweep/engine/assumptions.hpp"
 #include "sim/sweep/engine/experiment_file.hpp"
@@ -112,6 +113,22 @@ class SweepCaveats {
         is_expected(Check::deadlock) || is_expected(Check::never_ran);
   }
 
+  /// One that lasts beyond the warm-up may be meant as a steady state, but the outage at its start is still left out.
+  void add_faults_in_warm_up(bool asks_outage) {
+    constexpr double nearly_all = 0.99;
+    for (std::size_t i = 0; i < scenario().faults.size(); ++i) {
+      const FaultSpec& fault = scenario().faults[i];
+      const Duration begins = fault.at ? fault.at->quantile(nearly_all) : Duration::max();
+      if (begins >= scenario().warm_up || begins == 0s || fault.probability == 0) continue;
+      const bool ends =
+          is_instant(fault.kind) || (fault.lasts && begins + fault.lasts->quantile(nearly_all) <= scenario().warm_up);
+      if (ends || asks_outage)
+        add(CaveatKind::ineffective_setting, "warm_up",
+            fmt::format("fault {} {} during the warm-up, which the costs leave out. Move it, or shorten the warm-up",
+                        i + 1, ends ? "is over" : "begins"));
+    }
+  }
+
   void add_load() {
     const std::vector<NumberQuestion>& asked = report_.points[point_].questions;
     const bool needs_lasting_work = std::any_of(asked.begin(), asked.end(), [this](const NumberQuestion& one) {
@@ -122,6 +139,8 @@ class SweepCaveats {
       return one.metric == "throughput" || is_of_steady_state;
     });
     if (figures().costs.load.runs == 0) return;
+    add_faults_in_warm_up(std::any_of(asked.begin(), asked.end(),
+                                      [](const NumberQuestion& one) { return one.metric == "longest_outage"; }));
     for (Caveat& one : analysis::caveats_of_load(scenario(), expect_, figures().costs.load,
                                                  length_of_run(scenario(), report_.plan.until), needs_lasting_work))
       found_.push_back(std::move(one));

@@ -232,7 +232,9 @@ class LeadTeller {
     while (first > 0 &&
            std::fabs(size_of(points[first - 1]) - size_of(points.back())) <= 0.05 * std::fabs(size_of(points.back())))
       --first;
-    return first > 0 && first + 1 < points.size() ? std::optional(points[first]) : std::nullopt;
+    // Two points that lie close together say nothing about the slope.
+    const bool is_wide = position(points.back()).value_or(0) >= 1.5 * position(points[first]).value_or(0);
+    return first > 0 && is_wide ? std::optional(points[first]) : std::nullopt;
   }
 
   std::string tell_range(const Points& points) const {

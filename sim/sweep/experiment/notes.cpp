@@ -166,7 +166,7 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
     }
   // Even if it is intended, the reader has to know which figures depend on the length of the runs.
   if (std::any_of(report.figures.begin(), report.figures.end(),
-                  [](const PointFigures& one) { return one.costs.load.overloaded > 0; })) {
+                  [](const PointFigures& one) { return one.costs.load.is_overloaded(); })) {
     const std::vector<std::vector<analysis::Caveat>> caveats = caveats_by_point(report);
     for (std::size_t i = 0; i < caveats.size(); ++i)
       for (const analysis::Caveat& caveat : caveats[i])

@@ -156,7 +156,7 @@ TEST_CASE("remedies outside the TTL are found, and their absence is stated with 
   CHECK(effect_of(explained(catalogue_story("for-update-power-loss")), "keepalive") == "no_violation");
   CHECK(effect_of(explained(catalogue_story("quartz-same-name")), "default for instance_id") == "no_violation");
   CHECK(effect_of(explained(catalogue_story("stock-read-then-write")), "atomic decrement") == "no_violation");
-  CHECK(summary_of(explained(catalogue_story("for-update-deadlock"))).starts_with("No remedy was tried"));
+  CHECK(summary_of(explained(catalogue_story("for-update-deadlock"))).starts_with("No remedy was found"));
   CHECK(summary_of(explained(catalogue_story("setnx-lost-reply")))
             .starts_with("No remedy was found among those tried. The result is inconclusive with"));
 }

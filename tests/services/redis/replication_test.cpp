@@ -289,6 +289,8 @@ TEST_CASE("after a longer cut a replica asks for what is missing, and gets it fr
   CHECK_FALSE(group.replication(1).link_up());
   CHECK(group.replication(1).link_down_for() > 20s);
   group.run_until(110s);
+  CHECK_FALSE(group.replication(1).link_up());  // its last SYN was at 96 s, and it tries anew after repl-timeout
+  group.run_until(125s);
   CHECK(lost(group, 1, writer) == 0);
   CHECK(group.replication(1).link_up());
   REQUIRE(group.world.facts(redis::fact::replica_synchronized).size() == 1);
