@@ -4,6 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "api/callbacks.hpp"
 #include "api/source.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/text_page.hpp"
@@ -40,11 +41,6 @@ explore::Options search_options(const ExploreSettings& settings, const Scenario&
       problems.push_back(fmt::format("out: cannot create the folder {}: {}", quote(settings.out), error.message()));
   }
   api::reject(problems);
-  if (settings.budget) {
-    options.should_stop = [stopwatch = Stopwatch(), seconds = std::chrono::duration<double>(*settings.budget).count()] {
-      return stopwatch.seconds() >= seconds;
-    };
-  }
   return options;
 }
 
@@ -73,12 +69,21 @@ std::string report_text(const explore::Report& report, const ExploreResult& resu
 
 ExploreResult Simulation::explore(const ExploreSettings& settings) const {
   explore::Exploration search{.scenario = scenario(), .options = search_options(settings, scenario())};
+  api::Callbacks callbacks(settings.progress, settings.is_cancelled);
+  const auto is_cancelled = [&] { return callbacks.should_stop(); };
+  if (settings.progress)
+    search.options.progress = [&](const explore::Result& so_far) { callbacks.report({so_far.runs()}); };
+  search.options.should_stop = [&, stopwatch = Stopwatch()] {
+    return is_cancelled() ||
+           std::chrono::duration<double>(stopwatch.seconds()) >= settings.budget.value_or(Duration::max());
+  };
   search.result = explore::search(search.scenario, search.options);
   const explore::Result& found = search.result;
   if (found.menu.empty())
     throw InputError("faults: none of these fits the scenario: " + explore::menu_text(search.options.menu));
 
-  const explore::Report report{.search = search, .folder = settings.out};
+  explore::Report report{.search = search, .folder = settings.out};
+  report.is_interrupted = callbacks.was_cancelled();
   const analysis::Verdict verdict = report.verdict();
   ExploreResult result{.passed = verdict.passed(),
                        .complete = found.is_complete(settings.max_faults),
@@ -87,14 +92,15 @@ ExploreResult Simulation::explore(const ExploreSettings& settings) const {
   for (const explore::Finding& finding : found.findings) {
     if (finding.only_blocks) continue;
     save_scenario(finding.scenario, report.file_of(finding));
-    result.counterexamples.push_back({.checks = check_names(finding.failure.checks),
-                                      .cause = finding.failure.cause,
-                                      .explanation = finding.is_violation
-                                                         ? summary_of(explain(finding.scenario, finding.failure))
-                                                         : finding.failure.cause + ".",
-                                      .scenario = finding.scenario,
-                                      .file = report.file_of(finding),
-                                      .is_shared = finding.is_shared()});
+    result.counterexamples.push_back(
+        {.checks = check_names(finding.failure.checks),
+         .cause = finding.failure.cause,
+         .explanation = finding.is_violation
+                            ? summary_of(explain(finding.scenario, finding.failure, {.should_stop = is_cancelled}))
+                            : finding.failure.cause + ".",
+         .scenario = finding.scenario,
+         .file = report.file_of(finding),
+         .is_shared = finding.is_shared()});
     if (!finding.breach) continue;
     result.counterexamples.back().obligation = name_of(finding.breach->obligation);
     result.counterexamples.back().broken = finding.breach->what;
@@ -103,6 +109,8 @@ ExploreResult Simulation::explore(const ExploreSettings& settings) const {
     save_scenario(found.incidents[i].scenario, report.file_of_incident(i));
     result.errors.push_back(found.incidents[i].what);
   }
+  result.cancelled = callbacks.was_cancelled();
+  result.passed &= !result.cancelled;
   result.report = report_text(report, result);
   return result;
 }

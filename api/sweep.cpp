@@ -1,6 +1,7 @@
 // Simulation::sweep.
 #include <fmt/format.h>
 
+#include "api/callbacks.hpp"
 #include "api/source.hpp"
 #include "sim/sweep/engine/crew.hpp"
 #include "sim/sweep/engine/experiment.hpp"
@@ -18,7 +19,7 @@ SweepResult::Point result_at(const SweepPlan& plan, const SweepPoint& point, con
   for (std::size_t check = 0; check < hits_in_use(); ++check) {
     SweepResult::Rate& rate = result.checks[hit_name(check)];
     rate.runs = figures.checks[check].runs;
-    rate.interval = interval_of(plan, rate.runs, figures.runs);
+    rate.interval = figures.runs == 0 ? Interval{0, 1} : interval_of(plan, rate.runs, figures.runs);
     for (const std::uint64_t replication : figures.checks[check].examples)
       rate.seeds.push_back(replication_seed(point.scenario.seed, replication));
   }
@@ -65,18 +66,29 @@ SweepResult Simulation::sweep(const SweepSettings& settings) const {
   api::reject(made.problems);
 
   Schedule schedule(plan, std::vector<std::vector<Batch>>(made.points.size()));
-  work_off(plan, made.points, schedule, jobs, {});
-  const SweepReport report = report_of(plan, made.points, schedule, LOCKSTEP_VERSION);
+  api::Callbacks callbacks(settings.progress, settings.is_cancelled);
+  const CrewEnd end = work_off(plan, made.points, schedule, jobs,
+                               {.progress =
+                                    [&](const Schedule& now) {
+                                      callbacks.report({now.runs_done(), now.runs_planned()});
+                                    },
+                                .should_stop = [&] { return callbacks.should_stop(); }});
+  const bool cancelled = callbacks.was_cancelled() && end.stopped;
+  SweepReport report = report_of(plan, made.points, schedule, LOCKSTEP_VERSION);
+  if (cancelled)
+    report.incomplete =
+        fmt::format("Incomplete: cancelled after {} of {} runs.", schedule.runs_done(), schedule.runs_planned());
   const analysis::Verdict verdict = report.verdict();
   std::string blocked;
   for (const SweepPoint& point : made.points)
-    if (verdict.passed() && blocked.empty()) blocked = api::no_progress_text(point.scenario);
+    if (!cancelled && verdict.passed() && blocked.empty()) blocked = api::no_progress_text(point.scenario);
   const Console console = api::plain_console();
   SweepResult result{
       .report = blocked + (plan.is_experiment() ? experiment_page(console, report) : sweep_page(console, report)),
       .not_exercised = api::not_exercised(verdict),
-      .meets_expectations = true,
-      .caveats = api::unintended(experiment::caveats_of(report))};
+      .meets_expectations = !cancelled,
+      .caveats = api::unintended(experiment::caveats_of(report)),
+      .cancelled = cancelled};
   for (const experiment::Judged& one : experiment::judge(report)) {
     if (one.fails(false))
       result.meets_expectations = false;

@@ -8,7 +8,8 @@ TEST_CASE("no client releases another's lock, whatever the fault") {
     "title": "Two workers", "duration": "30s", "algorithm": {"name": "my-lock", "ttl": "10s"},
     "populations": {"worker": {"count": 2, "does": [{"acquire": "job"}, {"work": "2s"}, {"release": "job"}]}}
   })");
-  const ExploreResult result = simulation.explore({.checks = {"foreign_release"}, .out = "found"});
+  const ExploreResult result = simulation.explore({.checks = {"foreign_release"}, .out = "found", .budget = 1min});
   INFO(result.report);
   REQUIRE(result.passed);
+  REQUIRE(result.complete);
 }

@@ -100,12 +100,24 @@ struct RunResult {
   std::map<std::string, double> metrics{};
 };
 
+struct WorkDone {
+  std::uint64_t runs = 0;
+  std::optional<std::uint64_t> planned_runs{};  ///< a search does not know them beforehand
+};
+// A sweep or search calls these two now and then: on any of its threads, but never two calls at once. If one throws,
+// the work ends, and the exception reaches your own call.
+using ProgressFunction = std::function<void(const WorkDone&)>;
+/// Once it returns true, the result is that of the runs so far.
+using CancelFunction = std::function<bool()>;
+
 struct SweepSettings {
   std::uint64_t runs = 1000;        ///< at each point, also of an experiment
   std::vector<std::string> vary{};  ///< each as for --vary: "/algorithm/ttl=5s,30s"
   std::size_t jobs = 0;             ///< threads; 0: one per core
   std::vector<std::string>
       metrics{};  ///< to estimate, beside an experiment's own: "throughput", "acquire_latency.p99.9"
+  ProgressFunction progress{};
+  CancelFunction is_cancelled{};
 };
 
 struct SweepResult {
@@ -132,6 +144,7 @@ struct SweepResult {
   NotExercised not_exercised{};
   bool meets_expectations = false;  ///< those of the scenario's "experiment" hold, if it has any
   Caveats caveats{};                ///< of all points
+  bool cancelled = false;           ///< then it has neither passed nor met its expectations
 };
 
 struct ExploreSettings {
@@ -146,6 +159,8 @@ struct ExploreSettings {
   std::string against{};              ///< as for --against: the obligations that this lock breaks are waived
   bool own_only = false;  ///< a failure that needs a fault and breaks no obligation does not count for `passed`
   bool suite = false;     ///< the standard programs that fit the lock's terms are searched too
+  ProgressFunction progress{};
+  CancelFunction is_cancelled{};
 };
 
 struct ExploreResult {
@@ -168,6 +183,7 @@ struct ExploreResult {
   std::vector<std::string> errors;  ///< of the first runs with a fault that have no verdict
   NotExercised not_exercised{};
   std::string reference{};  ///< "contract", or the lock of `against`; empty: every failure counts
+  bool cancelled = false;   ///< then it has not passed
 };
 
 /// A validated scenario. Immutable, cheap to copy, and usable from several threads.
