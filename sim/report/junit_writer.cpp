@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 
 #include <array>
+#include <map>
+#include <set>
 
 #include "sim/report/exports/markup.hpp"
 
@@ -23,6 +25,25 @@ std::string counts_text(const Counts& counts) {
                      counts[1], counts[2]);
 }
 
+/// GitLab shows an element's text, and not its message.
+std::string body_of(const Case& one) {
+  if (one.body.find(one.message) != std::string::npos) return one.body;
+  return one.body.empty() ? one.message : one.message + '\n' + one.body;
+}
+
+/// GitLab keeps only the first of several tests with the same class and name.
+std::vector<Suite> with_distinct_names(std::vector<Suite> suites) {
+  std::map<std::string, std::set<std::string>> files;
+  for (const Suite& suite : suites) files[suite.name].insert(suite.file);
+  std::map<std::pair<std::string, std::string>, int> uses;
+  for (Suite& suite : suites) {
+    if (files[suite.name].size() > 1 && !suite.file.empty()) suite.name += " (" + suite.file + ')';
+    for (Case& one : suite.cases)
+      if (const int use = ++uses[{suite.name, one.name}]; use > 1) one.name += fmt::format(" ({})", use);
+  }
+  return suites;
+}
+
 std::string case_text(const Case& one, const Suite& suite) {
   constexpr std::string_view elements[] = {"", "failure", "error", "skipped"};
   const std::string opening =
@@ -30,7 +51,7 @@ std::string case_text(const Case& one, const Suite& suite) {
   if (one.outcome == Case::Outcome::pass) return opening + "/>\n";
   return fmt::format("{0}>\n      <{1}{2}{3}>{4}</{1}>\n    </testcase>\n", opening,
                      elements[static_cast<std::size_t>(one.outcome)], attribute("type", one.type),
-                     attribute("message", one.message), markup::xml_escaped(one.body));
+                     attribute("message", one.message), markup::xml_escaped(body_of(one)));
 }
 
 }  // namespace
@@ -39,7 +60,7 @@ std::string xml_of(std::string_view name, const std::vector<Suite>& suites) {
   Counts total{};
   double seconds = 0;
   std::string text;
-  for (const Suite& suite : suites) {
+  for (const Suite& suite : with_distinct_names(suites)) {
     Counts counts{};
     std::string cases;
     for (const Case& one : suite.cases) {
