@@ -55,7 +55,8 @@ std::vector<JudgedExpectation> judge(const Scenario& scenario, const Run& run, c
   for (const Check check : scenario.expect.never)
     judged.push_back({.text = "never " + std::string(name_of(check)),
                       .held = !is_violated(run, check),
-                      .found = what_happened(run, metrics, check)});
+                      .found = what_happened(run, metrics, check),
+                      .voided_by = IntendedCaveat{CaveatKind::not_exercised, std::string(name_of(check))}});
   for (const Check check : scenario.expect.sometimes)
     judged.push_back({.text = "sometimes " + std::string(name_of(check)),
                       .held = is_violated(run, check),

@@ -16,6 +16,7 @@ struct JudgedExpectation {
   std::string text;  ///< "never lost_update", "sometimes stale_write", "acquisitions >= 2"
   bool held = false;
   std::string found;  ///< what happened instead or in fact: "it happened twice, first at 12.000 s: ...", "found 1"
+  std::optional<IntendedCaveat> voided_by{};  ///< the caveat with which its pass means nothing
 };
 
 /// In the order never, sometimes, numbers, each as the scenario lists them.

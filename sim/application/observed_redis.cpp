@@ -146,11 +146,10 @@ std::vector<Access> ObservedRedis::execute(std::uint64_t connection, const std::
   redis::Connection& session = *sessions_.at(connection);
   for (const Command& command : commands) {
     const std::size_t earlier = session.outbox.size();
+    const std::uint64_t unmodelled = engine_.unmodelled_count();
     redis::RespReply reply = engine_.execute(session, std::vector<std::string_view>(command.begin(), command.end()),
                                              WallTime(wall_at(now_)));
-    if (reply.is_error() &&
-        (reply.text.starts_with("ERR unknown command") || reply.text.find("not modelled") != std::string::npos))
-      missing_command_ = command[0];
+    if (reply.is_error() && engine_.unmodelled_count() > unmodelled) missing_command_ = command[0];
     if (const std::string name = std::exchange(missing_command_, ""); !name.empty() && !is_handshake(command))
       throw RunError(fmt::format(
           "the simulated Redis 7.0 lacks this use of {}. Use another command, or sim.recorder() in its place",

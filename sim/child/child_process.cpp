@@ -161,7 +161,7 @@ ChildProcess::Line ChildProcess::exchange_lines(std::string_view input, std::chr
     }
     if (text.size() - line_begin > line_bytes_max) return {std::move(text), "wrote a line of over 4 MB"};
   }
-  return {std::move(text), fmt::format("did not answer within {} s of real time", timeout.count())};
+  return {std::move(text), fmt::format("did not answer within {} s of real time", timeout.count()), true};
 }
 
 void show_lock_output(std::string_view text) {

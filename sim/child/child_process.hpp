@@ -16,6 +16,7 @@ class ChildProcess {
   struct Line {
     std::string text;
     std::string failure;
+    bool has_timed_out = false;
   };
 
   /// Errors: LockError, if no process can be started.

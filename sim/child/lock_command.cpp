@@ -123,7 +123,7 @@ std::string LockProcess::read_answers(std::string_view input, std::size_t lines,
   if (line.failure.empty()) return std::move(line.text);
   if (lines > 1) line.text.erase(0, line.text.rfind('\n', line.text.size() - 2) + 1);
   if (!line.text.empty()) line.failure += fmt::format(", with the output \"{}\"", abbreviated(line.text, 100));
-  if (line.failure.starts_with("did not answer"))
+  if (line.has_timed_out)
     line.failure += is_starting ? "; does it start a Lockstep adapter?" : "; is there a loop that never waits?";
   fail(line.failure);
 }

@@ -140,8 +140,9 @@ class Builder : public nlohmann::json_sax<Json> {
     const std::string_view message = error.what();
     const bool ended = position > text_.size() || contains(message, "unexpected end of input");
     if (ended && open_.empty()) {
-      problems_.add(
-          {"", "a JSON object", is_blank(strict_json(text_)) ? "an empty file" : "the end of the file: is it truncated?", ""});
+      problems_.add(is_blank(strict_json(text_))
+                        ? Problem{"", "a JSON object", "an empty file", "", Problem::Kind::empty_file}
+                        : Problem{"", "a JSON object", "the end of the file: is it truncated?", "", Problem::Kind::truncated_file});
       return false;
     }
     if (ended) {
@@ -151,7 +152,7 @@ class Builder : public nlohmann::json_sax<Json> {
       problems_.add(
           {place_of(text_, text_.size()), in_text ? "a closing '\"'" : expected_at(message),
            "the end of the file inside " + where + (pointer.empty() ? "" : " (" + pointer + ")") + ": is it truncated?",
-           ""});
+           "", Problem::Kind::truncated_file});
       return false;
     }
     // The position is behind the last byte that was read.

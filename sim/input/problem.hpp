@@ -13,6 +13,8 @@ struct Problem {
   std::string expected;  ///< such as "a duration with a unit"; empty when `found` says everything
   std::string found;     ///< such as "the number 10000", or a sentence such as "is not a known key"
   std::string suggestion;  ///< the word that was probably meant; empty: none
+  enum class Kind : unsigned char { other, empty_file, truncated_file };
+  Kind kind = Kind::other;
 
   friend bool operator==(const Problem&, const Problem&) = default;
 };

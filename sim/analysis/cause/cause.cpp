@@ -263,7 +263,7 @@ class ViolationCause {
   Evidence held(const Hold& hold) const {
     const TimeSpan span = kept(hold);
     return {.pattern = span.end == hold.believed_until
-                           ? "{who} held the lock from {at} to {until}"
+                           ? "{who} held the lock from {at} to {until}{if_run_ended}"
                            : "{who} acquired the lock at {at} and kept it until its key was gone at {until}",
             .who = hold.client,
             .at = span.begin,
@@ -300,7 +300,7 @@ class ViolationCause {
           because(Mechanism::job_skipped, "the job due at {at} was skipped because an earlier one held {resource}");
       const std::vector<const Hold*> holders = run_.holders(lock_, {at_, at_});
       if (!holders.empty())
-        cause.evidence.push_back({.pattern = "{who} held the lock from {at} to {until}",
+        cause.evidence.push_back({.pattern = "{who} held the lock from {at} to {until}{if_run_ended}",
                                   .who = holders.back()->client,
                                   .at = *holders.back()->granted,
                                   .until = holders.back()->believed_until,

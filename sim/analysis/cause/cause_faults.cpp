@@ -16,15 +16,16 @@ std::string_view pattern_of(const Condition& condition) {
   switch (condition.kind) {
     case Trouble::crashed:
       if (condition.lasts) return "{group} {was} down from {at} on";
-      return condition.span.is_empty() ? "{group} restarted at {at}" : "{group} {was} down from {at} to {until}";
+      return condition.span.is_empty() ? "{group} restarted at {at}"
+                                       : "{group} {was} down from {at} to {until}{if_run_ended}";
     case Trouble::occupied:
-      return "{group} {was} blocked by a slow command from {at} to {until}";
+      return "{group} {was} blocked by a slow command from {at} to {until}{if_run_ended}";
     case Trouble::slowed:
-      return "{group} {was} slowed down from {at} to {until}";
+      return "{group} {was} slowed down from {at} to {until}{if_run_ended}";
     case Trouble::suspended:
       return "{group} {was} suspended from {at} to {until}, with the monotonic clock stopped";
     default:
-      return "{group} {was} paused from {at} to {until}";
+      return "{group} {was} paused from {at} to {until}{if_run_ended}";
   }
 }
 
@@ -45,8 +46,8 @@ Disturbance disturbance(const InjectedFault& fault, ProcessId client, TimeSpan e
     return found;
   found.evidence.who = client;
   if (fault.cut != nullptr)
-    found.evidence.pattern = fault.cut->is_held ? "{who}'s messages were stalled from {at} to {until}"
-                                                : "{who} was partitioned from {at} to {until}";
+    found.evidence.pattern = fault.cut->is_held ? "{who}'s messages were stalled from {at} to {until}{if_run_ended}"
+                                                : "{who} was partitioned from {at} to {until}{if_run_ended}";
   return found;
 }
 
@@ -103,11 +104,11 @@ void CauseIndex::index_faults() {
     faults_.push_back({{.pattern = pattern, .detail = detail}, of.span, {}, nullptr, of.links, is_of_servers, cut});
   };
   for (const Cut& cut : story.cuts)
-    add(cut.is_held ? "the servers' messages were stalled ({detail}) from {at} to {until}"
-                    : "the servers were partitioned ({detail}) from {at} to {until}",
+    add(cut.is_held ? "the servers' messages were stalled ({detail}) from {at} to {until}{if_run_ended}"
+                    : "the servers were partitioned ({detail}) from {at} to {until}{if_run_ended}",
         cut, describe_links(trace, cut.links), &cut);
   for (const LinkChange& change : story.link_changes)
-    add("the network had {detail} from {at} to {until}", change,
+    add("the network had {detail} from {at} to {until}{if_run_ended}", change,
         describe_change(change) + " (" + describe_links(trace, change.links) + ')');
   std::stable_sort(faults_.begin(), faults_.end(),
                    [](const InjectedFault& a, const InjectedFault& b) { return a.span.begin < b.span.begin; });

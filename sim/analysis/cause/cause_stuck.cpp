@@ -334,7 +334,7 @@ class StuckCause {
       if (const Hold* attempt = run_.last_attempt(request->client, lock_, request->life.begin);
           attempt != nullptr && attempt->asked > idle.begin && attempt->refused && run_.is_answered(*request))
         return std::nullopt;
-    Evidence silence{.pattern = "{group} sent no request for the lock from {at} to {until}",
+    Evidence silence{.pattern = "{group} sent no request for the lock from {at} to {until}{if_run_ended}",
                      .group = waiters_,
                      .at = idle.begin,
                      .until = idle.end,

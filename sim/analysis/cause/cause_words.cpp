@@ -182,14 +182,14 @@ Cause exports::within_limits(Cause cause) {
 std::string exports::filled(const Trace& trace, std::string_view pattern, const Evidence& evidence,
                             const std::function<std::string(TrueTime)>& time_words) {
   if (evidence.fact) return Narrator(trace).fill(pattern, *evidence.fact);
-  const std::string text = fmt::format(
-      fmt::runtime(pattern), fmt::arg("who", trace.name_of(evidence.who)),
-      fmt::arg("whom", trace.name_of(evidence.whom)), fmt::arg("group", names_of(trace, evidence.group)),
-      fmt::arg("was", evidence.group.size() > 1 ? "were" : "was"), fmt::arg("at", time_words(evidence.at)),
-      fmt::arg("until", time_words(evidence.until)), fmt::arg("length", exports::short_length(evidence.length)),
-      fmt::arg("count", evidence.count), fmt::arg("total", evidence.total),
-      fmt::arg("resource", quoted(trace, evidence.resource)), fmt::arg("detail", evidence.detail));
-  return pattern.ends_with(" to {until}") && evidence.until == trace.end() ? text + ", when the run ended" : text;
+  return fmt::format(fmt::runtime(pattern), fmt::arg("who", trace.name_of(evidence.who)),
+                     fmt::arg("whom", trace.name_of(evidence.whom)), fmt::arg("group", names_of(trace, evidence.group)),
+                     fmt::arg("was", evidence.group.size() > 1 ? "were" : "was"),
+                     fmt::arg("at", time_words(evidence.at)), fmt::arg("until", time_words(evidence.until)),
+                     fmt::arg("length", exports::short_length(evidence.length)), fmt::arg("count", evidence.count),
+                     fmt::arg("total", evidence.total), fmt::arg("resource", quoted(trace, evidence.resource)),
+                     fmt::arg("detail", evidence.detail),
+                     fmt::arg("if_run_ended", evidence.until == trace.end() ? ", when the run ended" : ""));
 }
 
 bool is_one_pause(const Cause& cause) {

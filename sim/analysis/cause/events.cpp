@@ -146,7 +146,7 @@ void add_events_of_holders(const CauseIndex& run, const Hold& one, const Hold& o
 }
 
 Evidence failed_attempts_of(const Violation& wait) {
-  return {.pattern = "no attempt by {group} succeeded from {at} to {until}",
+  return {.pattern = "no attempt by {group} succeeded from {at} to {until}{if_run_ended}",
           .group = wait.clients,
           .at = wait.at,
           .until = wait.at + wait.lasted,
@@ -166,8 +166,9 @@ void add_longest_key(const CauseIndex& run, const Violation& wait, Cause& cause)
       longest = key;
     }
   if (longest == nullptr) return;
-  cause.evidence.push_back({.pattern = run.owner_of(*longest) ? "{who}'s key stayed on {group} from {at} to {until}"
-                                                              : "a key stayed on {group} from {at} to {until}",
+  cause.evidence.push_back({.pattern = run.owner_of(*longest)
+                                           ? "{who}'s key stayed on {group} from {at} to {until}{if_run_ended}"
+                                           : "a key stayed on {group} from {at} to {until}{if_run_ended}",
                             .who = run.owner_of(*longest),
                             .group = {longest->node},
                             .at = longest->life.begin,

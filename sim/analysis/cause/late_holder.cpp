@@ -122,7 +122,7 @@ std::optional<Evidence> LateHolder::inner_call() const {
     const Hold* inner = run_.hold(start->acquisition);
     if (inner == nullptr || inner == &hold_ || inner->client != who_) continue;
     const TimeSpan wait = inner->wait(run_.story.end);
-    Evidence call{.pattern = "{who}'s acquire of {resource} lasted from {at} to {until}",
+    Evidence call{.pattern = "{who}'s acquire of {resource} lasted from {at} to {until}{if_run_ended}",
                   .who = who_,
                   .at = wait.begin,
                   .until = wait.end,
@@ -131,7 +131,7 @@ std::optional<Evidence> LateHolder::inner_call() const {
     const Fact* end = run_.last(FactKind::released, hold_.believed_until,
                                 [inner](const Fact& one) { return one.acquisition == inner->acquisition; });
     if (end == nullptr || !inner->granted || !explains_delay(end->at - inner->believed_until)) continue;
-    call.pattern = "{who}'s release of {resource} lasted from {at} to {until}";
+    call.pattern = "{who}'s release of {resource} lasted from {at} to {until}{if_run_ended}";
     call.at = inner->believed_until;
     call.until = end->at;
     return call;
@@ -222,7 +222,7 @@ std::optional<Evidence> LateHolder::first_disturbed_request() const {
   if (first == requests.end()) return std::nullopt;
   const Exchange& request = **first;
   const bool is_in_time = run_.is_answered(request) && request.life.end <= expired_;
-  return Evidence{.pattern = is_in_time ? "{who} waited for {whom} from {at} to {until}"
+  return Evidence{.pattern = is_in_time ? "{who} waited for {whom} from {at} to {until}{if_run_ended}"
                                         : "{who}'s request at {at} got no result from {whom} in time",
                   .who = who_,
                   .whom = request.server,
@@ -299,7 +299,7 @@ std::optional<Cause> LateHolder::store_wait() const {
                      .label = "sends a write, in flight for {length}"},
                     expiry()}};
   return Cause{Mechanism::slow_store,
-               {{.pattern = "{who} waited for {whom} from {at} to {until}",
+               {{.pattern = "{who} waited for {whom} from {at} to {until}{if_run_ended}",
                  .who = who_,
                  .whom = slowest->server,
                  .at = wait.begin,

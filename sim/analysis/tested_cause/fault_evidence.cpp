@@ -33,17 +33,17 @@ void word_link_fault(const CauseIndex& run, const FaultSpec& spec, Evidence& evi
     LinkChange change;
     change.delay_factor = std::llround(spec.factor * 1e3);
     change.loss_ppb = std::llround(spec.loss * 1e9);
-    evidence.pattern = "the network had {detail} from {at} to {until}";
+    evidence.pattern = "the network had {detail} from {at} to {until}{if_run_ended}";
     evidence.detail = describe_change(change) + (sides.empty() ? "" : " (" + evidence.detail + ')');
   } else if (!evidence.who) {
-    evidence.pattern = is_stall ? "messages were stalled ({detail}) from {at} to {until}"
-                                : "the network was partitioned ({detail}) from {at} to {until}";
+    evidence.pattern = is_stall ? "messages were stalled ({detail}) from {at} to {until}{if_run_ended}"
+                                : "the network was partitioned ({detail}) from {at} to {until}{if_run_ended}";
   } else if (!spec.one_way && sides.size() == 2 && (spec.groups.size() == 1 || nodes == run.node_count())) {
-    evidence.pattern =
-        is_stall ? "{who}'s messages were stalled from {at} to {until}" : "{who} was partitioned from {at} to {until}";
+    evidence.pattern = is_stall ? "{who}'s messages were stalled from {at} to {until}{if_run_ended}"
+                                : "{who} was partitioned from {at} to {until}{if_run_ended}";
   } else {
-    evidence.pattern = is_stall ? "{who}'s messages were stalled ({detail}) from {at} to {until}"
-                                : "{who} was partitioned ({detail}) from {at} to {until}";
+    evidence.pattern = is_stall ? "{who}'s messages were stalled ({detail}) from {at} to {until}{if_run_ended}"
+                                : "{who} was partitioned ({detail}) from {at} to {until}{if_run_ended}";
   }
 }
 
@@ -88,7 +88,7 @@ void word_pause(const CauseIndex& run, const FaultSpec& spec, Evidence& evidence
       evidence.until = std::min(evidence.until, crash->at);
     }
   }
-  evidence.pattern = spec.kind == FaultKind::stop ? "{group} {was} paused from {at} to {until}"
+  evidence.pattern = spec.kind == FaultKind::stop ? "{group} {was} paused from {at} to {until}{if_run_ended}"
                      : spec.halts_wall_clock
                          ? "{group} {was} suspended from {at} to {until}, with both clocks stopped"
                          : "{group} {was} suspended from {at} to {until}, with the monotonic clock stopped";
@@ -141,7 +141,7 @@ Evidence fault_evidence(const CauseIndex& run, const FaultSpec& spec, const Faul
       break;
     case FaultKind::slow:
     case FaultKind::slow_server:
-      evidence.pattern = "{group} {was} slowed down from {at} to {until}";
+      evidence.pattern = "{group} {was} slowed down from {at} to {until}{if_run_ended}";
       evidence.event = FactKind::slowed;
       break;
     case FaultKind::slow_command:  // which may wait for the command before it
@@ -158,14 +158,14 @@ Evidence fault_evidence(const CauseIndex& run, const FaultSpec& spec, const Faul
       evidence.who = fault.processes.front();
       break;
     case FaultKind::slew_clock:
-      evidence.pattern = "{group}'s clock was slewed, and ran {detail} from {at} to {until}";
+      evidence.pattern = "{group}'s clock was slewed, and ran {detail} from {at} to {until}{if_run_ended}";
       evidence.detail = fmt::format("{:.3g} % {}", std::abs(spec.ppm) / 1e4, spec.by > 0s ? "fast" : "slow");
       evidence.event = FactKind::wall_clock_set;
       evidence.label = "clock is slewed: {detail}";
       evidence.who = fault.processes.front();
       break;
     case FaultKind::drift:
-      evidence.pattern = "{group}'s clock ran {detail} from {at} to {until}";
+      evidence.pattern = "{group}'s clock ran {detail} from {at} to {until}{if_run_ended}";
       evidence.detail = fmt::format("{:g} % {}", std::abs(spec.ppm) / 1e4, spec.ppm > 0 ? "fast" : "slow");
       evidence.event = FactKind::wall_clock_set;
       evidence.label = "clock runs {detail}";

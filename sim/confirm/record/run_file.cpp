@@ -110,10 +110,10 @@ Json object_in(std::string_view line) {
   Problems problems;
   std::optional<Json> json = parse_json(line, problems);
   if (json && json->is_object() && problems.empty()) return std::move(*json);
-  if (problems.empty() || problems.kept().front().found == "an empty file")
+  if (problems.empty() || problems.kept().front().kind == Problem::Kind::empty_file)
     throw BadLine("expected one JSON object on each line, and no comment");
   const Problem& problem = problems.kept().front();
-  if (problem.found.starts_with("the end of the file"))
+  if (problem.kind == Problem::Kind::truncated_file)
     throw BadLine("expected one whole JSON object on each line: is the file truncated or reformatted?");
   constexpr std::string_view first_line = "line 1, ";
   const std::string place = problem.pointer.substr(problem.pointer.starts_with(first_line) ? first_line.size() : 0);

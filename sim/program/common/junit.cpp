@@ -11,18 +11,18 @@
 namespace lockstep {
 namespace {
 
-/// That of the expectation which the caveat makes void, or else a new one.
-junit::Case& case_for(const analysis::Caveat& caveat, junit::Suite& suite) {
-  for (junit::Case& one : suite.cases)
-    if ((caveat.kind == CaveatKind::not_exercised && one.name == "never " + caveat.subjects.at(0)) ||
-        (caveat.kind == CaveatKind::inconclusive && one.name.starts_with("probability " + caveat.subjects.at(0) + ' ')))
-      return one;
+/// That of the expectation which the caveat makes void, or else a new one. The suite begins with the expectations.
+junit::Case& case_for(const analysis::Caveat& caveat, const Summary& summary, junit::Suite& suite) {
+  for (std::size_t i = 0; i < summary.expectations.size(); ++i)
+    if (const std::optional<IntendedCaveat>& voiding = summary.expectations[i].voided_by;
+        voiding && summary.expectations[i].held && voiding->kind == caveat.kind && voiding->subject == caveat.subjects.at(0))
+      return suite.cases[i];
   return suite.cases.emplace_back(junit::Case{"caveat " + declarations_of(caveat)});
 }
 
 void add_caveat_cases(junit::Suite& suite, const Summary& summary, const std::string& changes) {
   for (const analysis::Caveat& caveat : unintended_caveats(summary)) {
-    junit::Case& test = case_for(caveat, suite);
+    junit::Case& test = case_for(caveat, summary, suite);
     test = {test.name, summary.is_strict ? junit::Case::Outcome::failure : junit::Case::Outcome::skipped, caveat.text,
             fmt::format("{}\n{}\n{}", caveat_line(caveat), how_to_declare, replay_command_of(summary, changes)), "caveat"};
   }
@@ -43,7 +43,7 @@ std::string junit_xml(const std::vector<Summary>& summaries, const std::string& 
     for (const JudgedExpectation& one : summary.expectations)
       suite.cases.push_back({one.text, one.held ? junit::Case::Outcome::pass : junit::Case::Outcome::failure,
                              "expected " + one.text + ", but " + one.found,
-                             one.found + "\n" + replay_command_of(summary, changes), "expectation"});
+                             replay_command_of(summary, changes), "expectation"});
     if (ignores_experiment(summary)) suite.cases.push_back({"experiment", junit::Case::Outcome::skipped, std::string(experiment_note)});
     // A scenario that expects nothing has at least run.
     if (suite.cases.empty()) suite.cases.push_back({"runs"});

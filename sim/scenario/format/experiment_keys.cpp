@@ -23,7 +23,7 @@ constexpr Setting experiment_rows[] = {
 };
 
 constexpr Setting experiment_figure_rows[] = {
-    {"show", Shape::text, "", R"(a metric, a check, "wait_distribution" or "grants_per_client"; required)"},
+    Setting{"show", Shape::text, "", R"(a metric, a check, "wait_distribution" or "grants_per_client")"}.required(),
     {"over", Shape::text, "the variants and parameters",
      R"("time": through the run, with the faults shaded; for throughput, served and acquire_latency)"},
     {"x_scale", Shape::text, "by the values", R"("linear" or "log")"},

@@ -309,11 +309,8 @@ Json schema_of(const ObjectSettings& object) {
     Json& property = properties[std::string(key->name)];
     // Several services may have settings of one name.
     property = property.is_null() ? std::move(with_text) : Json{{"anyOf", {property, std::move(with_text)}}};
-    // Where a population has its name depends on its form; the reader knows.
-    const bool needed = key->text.find("; required") != std::string_view::npos &&
-                        key->text.find("; required there") == std::string_view::npos;
     // Of a fault, what is needed depends on its kind.
-    if ((needed || !key->needed.empty()) && &object != &object_of(ObjectKind::fault)) required.push_back(key->name);
+    if (!key->needed.empty() && &object != &object_of(ObjectKind::fault)) required.push_back(key->name);
   }
   Json result = {{"description", object.text}, {"type", "object"}, {"properties", std::move(properties)}};
   if (!required.empty()) result["required"] = std::move(required);

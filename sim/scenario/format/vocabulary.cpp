@@ -42,7 +42,7 @@ constexpr Setting scenario_keys[] = {
     {"ties", Shape::ties, "\"fifo\"", "the order of events that fall on the same nanosecond"},
     {"nodes", Shape::nodes, "one node, n1", "the lock servers"},
     {"network", Shape::network, "500us each way", "latency, packet loss and sites"},
-    {"algorithm", Shape::algorithm, "", "the lock algorithm and its options; required"},
+    Setting{"algorithm", Shape::algorithm, "", "the lock algorithm and its options"}.required(),
     {"storage", Shape::store_object, "", "the store that the lock protects"},
     {"stores", Shape::stores, "", "several protected stores, instead of \"storage\""},
     {"", ValueType::own, ""},  // what only the lock service has
@@ -64,8 +64,8 @@ constexpr Setting site_keys[] = {
 };
 
 constexpr Setting between_sites_keys[] = {
-    {"between", Shape::pair, "", "the two sites; required"},
-    {"one_way_delay", Shape::distribution, "", "one-way latency in either direction; required"},
+    Setting{"between", Shape::pair, "", "the two sites"}.required(),
+    Setting{"one_way_delay", Shape::distribution, "", "one-way latency in either direction"}.required(),
 };
 
 constexpr Setting link_keys[] = {
@@ -96,7 +96,7 @@ constexpr std::string_view own_algorithm_text =
     "overrides of /algorithm, such as a different TTL; null removes an option";
 
 constexpr Setting client_keys[] = {
-    {"does", Shape::steps, "", "its steps, in order; required"},
+    Setting{"does", Shape::steps, "", "its steps, in order"}.required(),
     {"algorithm", Shape::own_algorithm, "as in /algorithm", own_algorithm_text},
     included(client_settings),
 };
@@ -246,9 +246,9 @@ constexpr Setting expect_keys[] = {
 };
 
 constexpr Setting choice_keys[] = {
-    {"stream", Shape::text, "", "the random stream; required"},
-    {"ordinal", Shape::natural, "", "index of the decision in the stream, from 0; required"},
-    {"value", Shape::integer, "", "the recorded value; required"},
+    Setting{"stream", Shape::text, "", "the random stream"}.required(),
+    Setting{"ordinal", Shape::natural, "", "index of the decision in the stream, from 0"}.required(),
+    Setting{"value", Shape::integer, "", "the recorded value"}.required(),
 };
 
 constexpr Setting distribution_keys[] = {
@@ -262,26 +262,26 @@ constexpr Setting distribution_keys[] = {
 };
 
 constexpr Setting normal_keys[] = {
-    {"mean", Shape::duration, "", "the mean; required"},
-    {"sd", Shape::duration, "", "the standard deviation; required"},
+    Setting{"mean", Shape::duration, "", "the mean"}.required(),
+    Setting{"sd", Shape::duration, "", "the standard deviation"}.required(),
     {"min", Shape::duration, "\"0s\"", "lower bound"},
     {"max", Shape::duration, "mean + 8 sd", "upper bound"},
 };
 constexpr Setting lognormal_keys[] = {
-    {"median", Shape::positive_duration, "", "the median (p50); required"},
+    Setting{"median", Shape::positive_duration, "", "the median (p50)"}.required(),
     {"p99", Shape::positive_duration, "", "the 99th percentile; or \"sigma\""},
     {"sigma", Shape::number, "", "the standard deviation of the logarithm; or \"p99\""},
 };
 constexpr Setting exponential_keys[] = {
-    {"mean", Shape::positive_duration, "", "the mean, including the minimum; required"},
+    Setting{"mean", Shape::positive_duration, "", "the mean, including the minimum"}.required(),
     {"min", Shape::duration, "\"0s\"", "lower bound"},
 };
 constexpr Setting pareto_keys[] = {
-    {"min", Shape::positive_duration, "", "lower bound; required"},
-    {"alpha", Shape::number, "", "tail index: the fraction of values above x is (min/x)^alpha; required"},
+    Setting{"min", Shape::positive_duration, "", "lower bound"}.required(),
+    Setting{"alpha", Shape::number, "", "tail index: the fraction of values above x is (min/x)^alpha"}.required(),
 };
 constexpr Setting empirical_keys[] = {
-    {"file", Shape::text, "", "a CSV or TSV file, GC log or Prometheus metric, relative to the scenario's folder; required"},
+    Setting{"file", Shape::text, "", "a CSV or TSV file, GC log or Prometheus metric, relative to the scenario's folder"}.required(),
     {"unit", Shape::unit, "", "the unit of numbers that have none; without it, the header must name one"},
     {"column", Shape::column, "", "a column's header or number (the first is 1), or a histogram's name and labels"},
     {"decimal", Shape::text, "", "the decimal mark, \".\" or \",\", where the numbers leave it open"},
@@ -338,7 +338,7 @@ constexpr ObjectSettings empirical_object = documents("empirical", "Measured val
 
 constexpr Setting lock_set_keys[] = {
     {"name", Shape::lock_name, "\"lock\"", "the locks are NAME-1, NAME-2, ...; a release of NAME means the one that was drawn"},
-    {"count", Shape::natural, "", "number of locks; required"},
+    Setting{"count", Shape::natural, "", "number of locks"}.required(),
     {"zipf", Shape::number, "0", "the exponent of Zipf's law, by which NAME-1 is the hottest; 0: all are equally likely"},
 };
 constexpr ObjectSettings lock_set_object = documents("lock_set", "Locks of which each acquire draws one", lock_set_keys);

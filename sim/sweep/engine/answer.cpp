@@ -178,7 +178,7 @@ std::string found_at(const SweepReport& report, std::size_t question, std::size_
   return (number.pooled->is_lower_bound ? "at least " : "") + (asked.unit == MetricUnit::duration ? short_time(mean)
           : asked.unit == MetricUnit::share  ? percent(mean)
                                              : short_number(mean)) +
-         (asked.unit == MetricUnit::rate ? "/s" : "") + (number.pooled->method.starts_with("mean") ? " on average" : "");
+         (asked.unit == MetricUnit::rate ? "/s" : "") + (number.pooled->is_mean_of_runs ? " on average" : "");
 }
 
 /// What --estimate asked for, before anything else; empty when it did not.

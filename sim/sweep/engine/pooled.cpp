@@ -6,8 +6,6 @@
 namespace lockstep {
 namespace {
 
-constexpr std::string_view mean_over_runs = "mean over runs";
-
 double signed_double(Wide sum) { return (sum >> 127) != 0 ? -to_double(-sum) : to_double(sum); }
 
 std::size_t groups_in(std::uint64_t runs) {
@@ -109,7 +107,7 @@ Pooled mean_of_runs(const NumberQuestion& question, const NumberTally& number, d
   const auto count = static_cast<double>(number.runs);
   const double sum = to_double(number.above) - to_double(number.below);
   const double unit = question.unit == MetricUnit::duration ? 1000 : 1 / units_per_one(question.unit);
-  Pooled pooled{.value = sum / count * unit, .method = mean_over_runs};
+  Pooled pooled{.value = sum / count * unit, .method = "mean over runs", .is_mean_of_runs = true};
   if (number.runs < 2) return pooled;
   const Wide size = number.above > number.below ? number.above - number.below : number.below - number.above;
   const bool all_agree = number.squares * number.runs == size * size;

@@ -20,6 +20,7 @@ struct Pooled {
   /// What each group of runs adds to the estimate's error; their sum is 0. Empty: it is no smooth function of them.
   std::vector<double> influence{};
   double resolution = 0;  ///< so far may the histogram have moved the value
+  bool is_mean_of_runs = false;
 
   /// With an interval of no width where there is none.
   Estimate estimate() const { return {value, interval.value_or(Interval{value, value})}; }

@@ -49,6 +49,7 @@ std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, con
     const Interval bounds = decided_bounds(check.runs, result.tally.runs, plan.confidence);
     JudgedExpectation one;
     one.text = fmt::format("probability {} {}", hit_name(plan.hit), expectation.claim.text);
+    one.voided_by = IntendedCaveat{CaveatKind::inconclusive, std::string(hit_name(plan.hit))};
     one.held = result.decision == Decision::yes;
     one.found = fmt::format("found {} of {} runs: ", check.runs, result.tally.runs);
     const bool is_below = expectation.claim.below == (result.decision == Decision::yes);

@@ -180,7 +180,7 @@ chart::Cell cell_of(const SweepReport& report, std::size_t point, const Measure&
     if (!number.share && number.pooled) {
       cell.estimate = number.pooled->estimate();
       cell.is_lower_bound = number.pooled->is_lower_bound;
-      const bool is_mean = number.pooled->method.starts_with("mean");
+      const bool is_mean = number.pooled->is_mean_of_runs;
       basis = is_mean ? fmt::format("mean of {} runs", number.runs) : fmt::format("{} runs together", figures.runs);
       if (!number.pooled->interval)
         no_interval = figures.runs == 1                              ? "one run"

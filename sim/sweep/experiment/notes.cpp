@@ -158,7 +158,7 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
       if (measure.is_check || !measure.is_summary() || measure.index >= figures.numbers.size()) continue;
       const NumberFigures& number = figures.numbers[measure.index];
       if (number.share || !number.pooled) continue;
-      if (number.runs < figures.runs && number.pooled->method.starts_with("mean"))
+      if (number.runs < figures.runs && number.pooled->is_mean_of_runs)
         remarks.add(measure.title + " leaves out the runs in which it has no value.", i);
       if (is_wait && figures.costs.questions.empty() && figures.unserved > 0)
         remarks.add("latency leaves out the acquires that never succeeded.", i);

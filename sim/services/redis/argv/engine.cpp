@@ -199,7 +199,7 @@ RespReply Engine::process(Connection& session, std::span<const std::string_view>
       kill(session);
       return no_reply();
     }
-    return refuse(session, spec, unknown_command(argv));
+    return refuse(session, spec, unmodelled(unknown_command(argv)));
   }
   if (!spec->arity_fits(argv.size())) return refuse(session, spec, wrong_arity(*spec));
   ++commands_;

@@ -70,6 +70,13 @@ class Engine : public Data::Listener, public ArgvDoor {
   /// nullptr: nothing of it outlives the server.
   Persistence* disk() const { return disk_; }
   void serve_waiting_for_replicas() override;
+  /// Passes on an error that a real server might not give, since it may have the command or the option.
+  RespReply unmodelled(RespReply reply) {
+    ++unmodelled_;
+    return reply;
+  }
+  /// How many of those there were.
+  std::uint64_t unmodelled_count() const { return unmodelled_; }
   /// What WAITAOF answers now.
   RespReply aof_reply(const AofWaits::Demand& demand) const;
   /// Why this server takes no writes now, or nothing. In engine_group.cpp, like the two below.
@@ -182,6 +189,7 @@ class Engine : public Data::Listener, public ArgvDoor {
   std::uint64_t next_id_ = 0;
   std::uint64_t commands_ = 0;
   std::uint64_t random_state_ = 0x853c49e6748fea9bu;
+  std::uint64_t unmodelled_ = 0;
 };
 
 /// Tries to serve a session that blocks on `key`, now that there is something: its reply, or nothing if it has to

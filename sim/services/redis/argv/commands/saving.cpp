@@ -10,7 +10,7 @@ namespace lockstep::redis::commands {
 RespReply save(Call& call) {
   const Persistence* disk = call.engine.disk();
   if (disk != nullptr && disk->takes_snapshots())
-    return error("ERR SAVE is not modelled by this simulated server; there is BGSAVE");
+    return call.engine.unmodelled(error("ERR SAVE is not modelled by this simulated server; there is BGSAVE"));
   return ok();
 }
 

@@ -31,7 +31,7 @@ RespReply script_kill(Call& call) { return call.engine.kill_script(); }
 
 RespReply script_debug(Call& call) {
   if (call.word(2, "no")) return ok();
-  if (call.word(2, "yes") || call.word(2, "sync")) return error("ERR The script debugger is not modelled");
+  if (call.word(2, "yes") || call.word(2, "sync")) return call.engine.unmodelled(error("ERR The script debugger is not modelled"));
   return error("ERR Use SCRIPT DEBUG YES/SYNC/NO");
 }
 

@@ -7,6 +7,7 @@
 
 #include "sim/services/redis/argv/commands/commands.hpp"
 #include "sim/services/redis/argv/commands/string_options.hpp"
+#include "sim/services/redis/argv/engine.hpp"
 
 namespace lockstep::redis::commands {
 namespace {
@@ -146,7 +147,7 @@ RespReply delex(Call& call) {
   if (key.is_other_than<Strings>()) return error("ERR Key should be of string type if conditions are specified");
   // Deviation: digests need XXH3.
   if (call.word(2, "ifdeq") || call.word(2, "ifdne"))
-    return error("ERR IFDEQ and IFDNE are not modelled by this simulated server");
+    return call.engine.unmodelled(error("ERR IFDEQ and IFDNE are not modelled by this simulated server"));
   const Comparison comparison = comparison_named(call.argv[2]);
   if (comparison == Comparison::none) return error("ERR Invalid condition. Use IFEQ, IFNE, IFDEQ, or IFDNE");
   return delete_if(call, key, comparison, call.argv[3]);

@@ -54,7 +54,7 @@ Call::Problem read_options(Call& call, Tracking& wanted) {
       return syntax_error();
     }
   }
-  if (redirected && call.word(2, "on")) return error("ERR REDIRECT is not modelled by this simulated server");
+  if (redirected && call.word(2, "on")) return call.engine.unmodelled(error("ERR REDIRECT is not modelled by this simulated server"));
   return std::nullopt;
 }
 
@@ -88,7 +88,7 @@ RespReply client_tracking(Call& call) {
   if (!call.word(2, "on")) return syntax_error();
   if (Call::Problem problem = incompatible(now, wanted)) return std::move(*problem);
   if (call.session.protocol == Protocol::resp3)
-    return error("ERR CLIENT TRACKING over RESP3 is not modelled by this simulated server");
+    return call.engine.unmodelled(error("ERR CLIENT TRACKING over RESP3 is not modelled by this simulated server"));
   if (wanted.broadcast && wanted.prefixes.empty()) wanted.prefixes.emplace_back();
   for (std::string& known : now.prefixes)
     if (std::find(wanted.prefixes.begin(), wanted.prefixes.end(), known) == wanted.prefixes.end())

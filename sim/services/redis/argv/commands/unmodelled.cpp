@@ -23,7 +23,7 @@ RespReply not_modelled(Call& call) {
   std::string name = upper_case(call.spec.name);
   for (char& c : name)
     if (c == '|') c = ' ';
-  return error(fmt::format("ERR {} is not modelled by this simulated server", name));
+  return call.engine.unmodelled(error(fmt::format("ERR {} is not modelled by this simulated server", name)));
 }
 
 }  // namespace lockstep::redis::commands
