@@ -2,6 +2,7 @@
 // registered locks.
 #include <lockstep/lockstep.hpp>
 
+#include "sim/platform/system.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/run_program.hpp"
 #include "sim/program/common/scenario_files.hpp"
@@ -15,7 +16,7 @@ namespace lockstep {
 
 int run_main(int argc, char** argv, const std::string& catalogue) {
   set_default_catalogue(catalogue);
-  add_file_to_program_version("/proc/self/exe");
+  add_file_to_program_version(platform::program_path());
 #ifdef LOCKSTEP_HAS_VIEWER
   if (argc > 1 && std::string_view(argv[1]) == "view") return viz::viewer_main(argc - 1, argv + 1);
   return run_program(argc, argv, all_commands(), export_run, viz::still_png);

@@ -1,8 +1,10 @@
-// A shell command that exchanges lines with this process, and does not outlive it.
+// A shell command that exchanges lines with this process, and does not outlive it. sim/platform/ implements it.
 #pragma once
 
 #include <array>
 #include <chrono>
+#include <cstdio>
+#include <cstdlib>
 #include <string>
 #include <string_view>
 
@@ -61,6 +63,9 @@ class ChildProcess {
 };
 
 /// Writes a lock's own output to standard error if the environment variable LOCKSTEP_LOCK_OUTPUT is set.
-void show_lock_output(std::string_view text);
+inline void show_lock_output(std::string_view text) {
+  static const bool is_wanted = std::getenv("LOCKSTEP_LOCK_OUTPUT") != nullptr;
+  if (is_wanted) std::fwrite(text.data(), 1, text.size(), stderr);
+}
 
 }  // namespace lockstep

@@ -1,37 +1,35 @@
 // `lockstep view`: hands over to the viewer, which is a program of its own so that this one needs no window.
 #include <fmt/format.h>
-#include <unistd.h>
 
 #include <CLI/CLI.hpp>
-#include <cerrno>
-#include <cstring>
 #include <filesystem>
 #include <memory>
 #include <ostream>
 #include <utility>
 
 #include "sim/child/lock_command.hpp"
+#include "sim/platform/system.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/scenario_files.hpp"
 #include "sim/scenario/link/link.hpp"
+#include "sim/scenario/program_name.hpp"
 
 namespace lockstep {
 
 int become_viewer(const CommandContext& context, std::string_view command, std::vector<std::string> arguments,
                   std::string_view instead) {
   const Console& console = context.console;
-  const std::filesystem::path viewer = std::filesystem::path(context.program_folder) / "lockstep-viz";
+  const std::filesystem::path viewer = std::filesystem::path(context.program_folder) / platform::program_file("lockstep-viz");
   std::error_code error;
   if (context.program_folder.empty() || !std::filesystem::exists(viewer, error))
-    return refuse(console, command, fmt::format("this needs the viewer (lockstep-viz), which is not built. Without it: {}", instead));
+    return refuse(console, command, fmt::format("this needs the viewer (lockstep-viz), which is not {}.\n"
+                                                "The archive for Linux and the zip for Windows have it: unpack all of either.\n"
+                                                "In a clone, ./lockstep view builds it.\nWithout it: {}",
+                                                is_installed() ? "in this package" : "built", instead));
   arguments.insert(arguments.begin(), viewer.string());
   if (!lock_command().empty()) arguments.push_back("--lock-command=" + lock_command());
   console.out.flush();
-  std::vector<char*> argv;
-  for (std::string& argument : arguments) argv.push_back(argument.data());
-  argv.push_back(nullptr);
-  execv(argv.front(), argv.data());
-  return refuse(console, command, fmt::format("cannot start {}: {}", arguments.front(), std::strerror(errno)));
+  return refuse(console, command, fmt::format("cannot start {}: {}", viewer.string(), platform::replace_process(arguments)));
 }
 
 namespace {
@@ -63,7 +61,7 @@ Action add_view(CLI::App& app, const CommandContext& context) {
           ->expected(0, 1)
           ->type_name("[FOLDER]");
   // The checkout's script acts on it. An installed viewer is optimised anyway.
-  command->add_flag("--optimised,--optimized")->description("In a checkout: build and open the viewer that searches faster");
+  command->add_flag("--optimised,--optimized")->description("In a checkout: build with full optimisation, from now on");
   // The viewer checks these. tests/program/view_options_test.sh sees that none is missing.
   const auto add = [command](const char* name, const char* value, const char* help) {
     return command->add_option(name)->description(help)->type_name(value);

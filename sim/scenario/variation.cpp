@@ -6,6 +6,7 @@
 #include <set>
 
 #include "sim/child/lock_command.hpp"
+#include "sim/platform/system.hpp"
 #include "sim/scenario/format/json_cursor.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/user_lock.hpp"
@@ -160,15 +161,6 @@ ParsedVariation parse_variation(std::string_view text) {
 
 std::string lock_command_flag() { return lock_command().empty() ? "" : " --lock-command " + shell_word(lock_command()); }
 
-std::string shell_word(std::string_view text) {
-  const bool plain_word =
-      !text.empty() &&
-      text.find_first_not_of("abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+./=:,@%") ==
-          std::string_view::npos;
-  if (plain_word) return std::string(text);
-  std::string word = "'";
-  for (const char c : text) word += c == '\'' ? std::string("'\\''") : std::string(1, c);
-  return word + "'";
-}
+std::string shell_word(std::string_view text) { return platform::shell_word(text); }
 
 }  // namespace lockstep

@@ -24,7 +24,7 @@ inline constexpr std::string_view user_lock_rule = "a user's lock sees the Clien
 
 inline constexpr std::string_view study_rule = "a study knows no command line, and knows services by their list alone";
 inline std::vector<std::string_view> above_reports(std::vector<std::string_view> own) {
-  own.insert(own.end(), {"sim/report/", "sim/analysis/", "sim/scenario/", "sim/measurements/", "sim/input/", "algorithms/",
+  own.insert(own.end(), {"sim/platform/", "sim/report/", "sim/analysis/", "sim/scenario/", "sim/measurements/", "sim/input/", "algorithms/",
                          "sim/child/lock_command.hpp", "sim/lua/step_budget.hpp", "sim/check/", "sim/service/",
                          "sim/services/list/", "sim/trace/", "sim/kernel/"});
   return own;
@@ -55,6 +55,8 @@ inline const std::vector<Layer>& layers() {
        {"sim/services/raft/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "Raft does not know what its commands mean"},
       {"sim/lua/", {"sim/lua/", "sim/kernel/assert.hpp"}, "a Lua state does not know what its scripts are for"},
+      {"sim/platform/", {"sim/platform/", "sim/child/child_process.hpp", "sim/kernel/"},
+       "the operating system knows nothing of simulations"},
       {"sim/child/", {"sim/child/", "sim/check/client_crash.hpp", "sim/trace/", "sim/kernel/"},
        "a child process does not know the simulated world"},
       {"sim/services/redis/",
@@ -119,10 +121,10 @@ inline const std::vector<Layer>& layers() {
         "sim/kernel/time.hpp", "sim/kernel/true_time.hpp", "sim/kernel/clock_segment.hpp"},
        "a picture is drawn from a run that is over"},
       {"sim/scenario/",
-       {"sim/scenario/", "sim/measurements/", "sim/input/", "sim/services/list/", "algorithms/", "sim/child/lock_command.hpp", "sim/check/", "sim/lock/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
+       {"sim/scenario/", "sim/platform/", "sim/measurements/", "sim/input/", "sim/services/list/", "algorithms/", "sim/child/lock_command.hpp", "sim/check/", "sim/lock/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "a run does not know what is said about it, and knows services by their list alone"},
       {"sim/report/",
-       {"sim/report/", "sim/analysis/", "sim/scenario/", "sim/input/", "sim/services/list/", "algorithms/", "sim/child/lock_command.hpp", "sim/check/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
+       {"sim/report/", "sim/platform/", "sim/analysis/", "sim/scenario/", "sim/input/", "sim/services/list/", "algorithms/", "sim/child/lock_command.hpp", "sim/check/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "a report is about one run, and knows services by their list alone"},
       {"sim/input/", {"sim/input/", "sim/kernel/"}, "a duration or a JSON text is read without knowing what it is for"},
       {"sim/measurements/", {"sim/measurements/", "sim/input/", "sim/kernel/"}, "a file of measurements knows no scenario"},
@@ -132,7 +134,7 @@ inline const std::vector<Layer>& layers() {
       {"sim/teach/", above_reports({"sim/teach/", "sim/search/"}), study_rule},
       {"sim/", {"sim/", "algorithms/", "compat/command_line.hpp"}, "everything runs without a window"},
       {"viz/",
-       {"viz/", "sim/scenario/", "sim/analysis/", "sim/report/", "sim/sweep/", "sim/search/", "sim/choose/", "sim/teach/",
+       {"viz/", "sim/platform/", "sim/scenario/", "sim/analysis/", "sim/report/", "sim/sweep/", "sim/search/", "sim/choose/", "sim/teach/",
         "sim/confirm/record/", "sim/input/", "sim/measurements/", "sim/program/", "algorithms/registry.hpp", "sim/lock/page.hpp",
         "algorithms/user/user_locks.hpp",
         "sim/child/lock_command.hpp", "sim/services/list/", "sim/check/", "sim/trace/", "sim/kernel/", "compat/command_line.hpp"},

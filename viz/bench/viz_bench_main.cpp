@@ -9,6 +9,7 @@
 #include <iostream>
 #include <vector>
 
+#include "sim/program/common/run_program.hpp"
 #include "sim/program/common/scenario_files.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "viz/headless/robot.hpp"
@@ -73,7 +74,7 @@ void say(const std::string& what, const Frames& frames) {
 /// A teaching story whose TTL is dragged: from the move of the slider to the frame with the new picture.
 void time_slider(Robot& robot, const std::string& named) {
   const FoundFiles found = find_scenarios({named.empty() ? "redlock-pause-after-check" : named},
-                                          std::filesystem::read_symlink("/proc/self/exe").parent_path().string());
+                                          folder_of_this_program(""));
   if (found.files.empty()) return;
   robot.open(found.files.front());
   std::vector<double> times;
@@ -93,7 +94,7 @@ void time_slider(Robot& robot, const std::string& named) {
 void time_stage(const std::string& name) {
   Robot robot(1920, 1080, 1, find_fonts());
   robot.model().is_presenting = true;
-  robot.open(find_scenarios({name}, std::filesystem::read_symlink("/proc/self/exe").parent_path().string()).files.at(0));
+  robot.open(find_scenarios({name}, folder_of_this_program("")).files.at(0));
   Frames frames = time_frames(robot, 300, [&](int i) {
     if (i % 10 == 0) robot.app().perform(i == 150 ? "present.failure" : "present.next");
   });

@@ -1,7 +1,6 @@
 #include "viz/document/work_store.hpp"
 
 #include <fmt/format.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -12,6 +11,7 @@
 #include <sstream>
 #include <utility>
 
+#include "sim/platform/files.hpp"
 #include "viz/document/disk.hpp"
 
 namespace lockstep::viz {
@@ -77,7 +77,8 @@ void WorkStore::refresh(std::deque<std::string>& earlier) {
   std::error_code error;
   for (std::filesystem::directory_iterator entry(folder_ + drafts_folder, error), end; !error && entry != end;
        entry.increment(error))
-    if (entry->path().extension() == ".draft") files.insert(entry->path().string());
+    if (entry->path().extension() == ".draft")
+      files.insert(folder_ + drafts_folder + '/' + entry->path().filename().string());
   if (files.erase(own_file_) == 0) own_line_.clear();
   const std::map<std::string, std::string> before = std::exchange(listed_, {});
   for (const std::string& file : files) {
@@ -95,10 +96,9 @@ void WorkStore::refresh(std::deque<std::string>& earlier) {
 std::map<std::string, std::string> WorkStore::draft_times() const {
   std::map<std::string, std::string> times;
   for (const auto& [file, line] : listed_) {
-    struct stat status = {};
-    if (std::tm at{}; ::stat(file.c_str(), &status) == 0 && ::localtime_r(&status.st_mtime, &at) != nullptr)
-      times[line] = fmt::format("{}-{:02}-{:02} {:02}:{:02}", at.tm_year + 1900, at.tm_mon + 1, at.tm_mday, at.tm_hour,
-                                at.tm_min);
+    if (const std::optional<std::tm> at = platform::modification_time(file))
+      times[line] = fmt::format("{}-{:02}-{:02} {:02}:{:02}", at->tm_year + 1900, at->tm_mon + 1, at->tm_mday,
+                                at->tm_hour, at->tm_min);
   }
   return times;
 }

@@ -9,6 +9,9 @@
 #include <map>
 #include <sstream>
 
+#include "sim/platform/system.hpp"
+#include "sim/scenario/program_name.hpp"
+
 namespace lockstep::viz {
 namespace {
 
@@ -22,7 +25,7 @@ void add_files_below(const std::filesystem::path& folder, int depth, PathsByStem
     entries.push_back(*at);
   std::sort(entries.begin(), entries.end());
   for (const auto& entry : entries) {
-    if (entry.is_regular_file(error)) files.emplace(entry.path().stem(), entry.path());
+    if (entry.is_regular_file(error)) files.emplace(entry.path().stem().string(), entry.path().string());
     if (depth < depth_max && entry.is_directory(error)) add_files_below(entry.path(), depth + 1, files);
   }
 }
@@ -130,17 +133,8 @@ bool is_font_file(const std::string& path) {
 }
 
 std::vector<std::string> font_folders() {
-  std::vector<std::string> folders = {"/usr/share/fonts", "/usr/local/share/fonts", "/Library/Fonts",
-                                      "/System/Library/Fonts"};
-  const auto add = [&](const char* variable, const char* below) {
-    const char* const value = std::getenv(variable);
-    std::istringstream list(value == nullptr ? "" : value);
-    for (std::string folder; std::getline(list, folder, ':');)
-      if (!folder.empty() && std::find(folders.begin(), folders.end(), folder + below) == folders.end())
-        folders.push_back(folder + below);
-  };
-  for (const char* below : {"/.local/share/fonts", "/.fonts", "/Library/Fonts"}) add("HOME", below);
-  for (const char* variable : {"XDG_DATA_HOME", "XDG_DATA_DIRS", "CONDA_PREFIX"}) add(variable, "/fonts");
+  std::vector<std::string> folders = platform::font_folders();
+  if (is_installed()) folders.insert(folders.begin(), installed_data_folder() + "/fonts");
   return folders;
 }
 

@@ -7,6 +7,8 @@
 #include <span>
 #include <string_view>
 
+#include "viz/window/icon.hpp"
+
 namespace lockstep::viz {
 namespace {
 
@@ -73,7 +75,13 @@ GLFWwindow* open_on_screen(const std::string& title, DisplayScale scale) {
   const bool is_placed = free_width > 0 && !is_wayland();
   glfwWindowHint(GLFW_VISIBLE, is_placed ? GLFW_FALSE : GLFW_TRUE);
   glfwWindowHint(GLFW_FOCUSED, is_wayland() ? GLFW_FALSE : GLFW_TRUE);  // asking for it is an error there
+  // By this name a desktop finds lockstep.desktop.
+  for (const int hint : {GLFW_X11_CLASS_NAME, GLFW_X11_INSTANCE_NAME}) glfwWindowHintString(hint, "lockstep");
+#ifdef GLFW_WAYLAND_APP_ID
+  glfwWindowHintString(GLFW_WAYLAND_APP_ID, "lockstep");
+#endif
   GLFWwindow* const window = glfwCreateWindow(width, height, title.c_str(), nullptr, nullptr);
+  if (window != nullptr && !has_scaled_units()) set_icon(window);  // on Wayland and macOS, a window has none of its own
   if (window == nullptr || !is_placed) return window;
   glfwSetWindowPos(window, left + (free_width - width) / 2, top + frame + (free_height - frame - height) / 2);
   glfwShowWindow(window);

@@ -15,7 +15,7 @@
 #include <string>
 #include <thread>
 
-#include "sim/scenario/program_name.hpp"
+#include "sim/platform/system.hpp"
 #include "viz/headless/image.hpp"
 #include "viz/shell/errands.hpp"
 #include "viz/shell/redraw.hpp"
@@ -24,14 +24,6 @@
 
 namespace lockstep::viz {
 namespace {
-
-std::string window_title() {
-#ifdef LOCKSTEP_UNOPTIMISED
-  return "Lockstep (unoptimised; for faster searches, run " + program_name() + " view --optimised)";
-#else
-  return "Lockstep";
-#endif
-}
 
 Image read_back(int width, int height) {
   Image image;
@@ -47,18 +39,9 @@ Image read_back(int width, int height) {
   return image;
 }
 
-/// Among the user's other state (XDG base directories); empty: there is none.
-std::filesystem::path state_folder() {
-  const char* const state = std::getenv("XDG_STATE_HOME");
-  const char* const home = std::getenv("HOME");
-  if ((state == nullptr || *state == '\0') && home == nullptr) return {};
-  return (state != nullptr && *state != '\0' ? std::filesystem::path(state) : std::filesystem::path(home) / ".local/state") /
-         "lockstep";
-}
-
 /// Whoever opens the viewer for the first time is shown around. That they were is remembered in an empty file.
 bool is_first_visit() {
-  const std::filesystem::path folder = state_folder();
+  const std::filesystem::path folder = platform::state_folder();
   if (folder.empty()) return true;
   std::error_code error;
   if (std::filesystem::exists(folder / "viewer-tour-seen", error)) return false;
@@ -79,13 +62,14 @@ class Window {
     if (!has_core_profile) {
       glfwDefaultWindowHints();
       glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
-      window_ = open_on_screen(window_title(), scale_);
+      window_ = open_on_screen("Lockstep", scale_);
     }
     if (window_ == nullptr) {
       glfwTerminate();
       return no_window("the window needs OpenGL 3.0, which this display's driver does not provide. With Mesa, try\n"
                        "LIBGL_ALWAYS_SOFTWARE=1");
     }
+    platform::close_own_console();
     glfwMakeContextCurrent(window_);
     glfwSwapInterval(1);
     ImGui::CreateContext();
@@ -119,7 +103,7 @@ class Window {
       app.model.real = options_.real;
       app.model.course = options_.course;
       app.model.is_presenting = options_.presents;
-      session.keep_state_in(state_folder().string());
+      session.keep_state_in(platform::state_folder());
       if (options_.shows_course) session.open_course("");
       if (!options_.view.empty()) session.open(options_.view);
       if (!options_.shows_course && !options_.shows_choose && !options_.presents && !options_.real.recording && is_first_visit())
@@ -145,7 +129,7 @@ class Window {
     glfwWindowHint(GLFW_OPENGL_PROFILE, GLFW_OPENGL_CORE_PROFILE);
     glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE);
     const GLFWerrorfun report = glfwSetErrorCallback(nullptr);
-    window_ = open_on_screen(window_title(), scale_);
+    window_ = open_on_screen("Lockstep", scale_);
     glfwSetErrorCallback(report);
     return window_ != nullptr;
   }
@@ -173,7 +157,7 @@ class Window {
   }
 
   static int no_window(const char* reason) {
-    std::cerr << "lockstep-viz: " << reason << ". Without a window, use: lockstep-viz --screenshot OUT.png SCENARIO\n";
+    platform::show_error(std::string("lockstep-viz: ") + reason + ". Without a window, use: lockstep-viz --screenshot OUT.png SCENARIO");
     return 2;
   }
 

@@ -10,6 +10,7 @@
 #include <iostream>
 #include <new>
 
+#include "sim/platform/system.hpp"
 #include "sim/program/common/command_line.hpp"
 #include "sim/program/common/exit_status.hpp"
 
@@ -19,15 +20,6 @@ namespace {
 volatile std::sig_atomic_t interrupt_requested = 0;
 
 extern "C" void note_interrupt(int) { interrupt_requested = 1; }
-
-/// The first Ctrl-C asks for an orderly end, the second one takes it. A batch system that stops a job asks by SIGTERM.
-void listen_for_interrupts() {
-  struct sigaction action {};
-  action.sa_handler = note_interrupt;
-  action.sa_flags = static_cast<int>(SA_RESETHAND) | SA_RESTART;
-  sigaction(SIGINT, &action, nullptr);
-  sigaction(SIGTERM, &action, nullptr);
-}
 
 /// Wherever that happens, in a coroutine too, where an exception could go nowhere.
 [[noreturn]] void end_without_memory() {
@@ -41,20 +33,22 @@ void listen_for_interrupts() {
 
 std::string lockstep::folder_of_this_program(const char* called_as) {
   std::error_code error;
-  std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe", error);
-  if (error) self = std::filesystem::absolute(called_as, error);
+  std::filesystem::path self = platform::program_path();
+  if (self.empty()) self = std::filesystem::absolute(called_as, error);
   return self.parent_path().string();
 }
 
 int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> commands, ExportRun export_run,
                           decltype(CommandContext::draw_png) draw_png) {
   std::ios::sync_with_stdio(false);
-  listen_for_interrupts();
+  platform::on_interrupt(note_interrupt);
   std::set_new_handler(end_without_memory);
   const lockstep::Console console = lockstep::standard_console();
   int status = lockstep::defect;
   try {
-    const std::vector<std::string> arguments(argv + 1, argv + argc);
+    std::vector<std::string> arguments(argv + 1, argv + argc);
+    if (platform::has_own_console() && (argc == 1 || (argc == 2 && arguments[0].ends_with(".json"))))
+      arguments.insert(arguments.begin(), "view");  // a double click, or a file that was dropped on the program
     status = lockstep::run_command_line(arguments, {.console = console,
                                                     .program_folder = folder_of_this_program(argv[0]),
                                                     .commands = std::move(commands),

@@ -1,8 +1,6 @@
 #include "sim/sweep/report/journal.hpp"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -12,6 +10,7 @@
 #include <sstream>
 
 #include "sim/kernel/random.hpp"
+#include "sim/platform/files.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/spelling.hpp"
@@ -218,13 +217,9 @@ JournalWriter::~JournalWriter() {
 
 std::optional<std::string> JournalWriter::open(const std::string& path) {
   path_ = path;
-  file_ = ::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);
-  if (file_ < 0) return "cannot write the journal " + quote(path) + ": " + why();
-  if (::flock(file_, LOCK_EX | LOCK_NB) == 0) return std::nullopt;
-  // Some network file systems know no locks; there, nobody keeps two sweeps apart.
-  if (errno != EWOULDBLOCK) return std::nullopt;
-  ::close(file_);
-  file_ = -1;
+  file_ = platform::open_for_exclusive_append(path);
+  if (file_ >= 0) return std::nullopt;
+  if (errno != EWOULDBLOCK) return "cannot write the journal " + quote(path) + ": " + why();
   return "another sweep is writing the journal " + quote(path);
 }
 
@@ -240,7 +235,7 @@ std::optional<std::string> JournalWriter::append(const Json& entry) {
   const std::string line = line_of(entry);
   std::size_t written = 0;
   while (written < line.size()) {
-    const ssize_t now = ::write(file_, line.data() + written, line.size() - written);
+    const ssize_t now = ::write(file_, line.data() + written, static_cast<unsigned>(line.size() - written));
     if (now < 0 && errno == EINTR) continue;
     if (now < 0) return "cannot write the journal " + quote(path_) + ": " + why();
     written += static_cast<std::size_t>(now);

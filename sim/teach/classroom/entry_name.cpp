@@ -1,30 +1,14 @@
 #include "sim/teach/classroom/entry_name.hpp"
 
-#include <iconv.h>
-
 #include <algorithm>
-#include <cstdint>
 #include <optional>
+
+#include "sim/platform/system.hpp"
 
 namespace lockstep::grading {
 namespace {
 
 bool is_ascii(char c) { return static_cast<unsigned char>(c) < 0x80; }
-
-std::optional<std::string> to_utf8(std::string bytes, const std::string& encoding) {
-  constexpr std::size_t growth_max = 4;
-  iconv_t converter = iconv_open("UTF-8", encoding.c_str());
-  if (reinterpret_cast<std::intptr_t>(converter) == -1) return std::nullopt;
-  std::string text(growth_max * bytes.size(), '\0');
-  char *in = bytes.data(), *out = text.data();
-  std::size_t in_left = bytes.size(), out_left = text.size();
-  // The second call flushes a letter that was held back for a combining mark.
-  const bool is_converted =
-      iconv(converter, &in, &in_left, &out, &out_left) == 0 && iconv(converter, nullptr, nullptr, &out, &out_left) == 0;
-  iconv_close(converter);
-  text.resize(text.size() - out_left);
-  return is_converted ? std::optional(text) : std::nullopt;
-}
 
 /// PowerShell 5 separates folders by backslashes. But in Shift-JIS, GBK and Big5 that byte may be the second of a
 /// character, and students whose names begin with it would share a folder.
@@ -36,11 +20,12 @@ std::string with_slashes(std::string name, bool is_guessed) {
 
 }  // namespace
 
-bool is_known_encoding(const std::string& encoding) { return to_utf8("", encoding).has_value(); }
+bool is_known_encoding(const std::string& encoding) { return platform::to_utf8("", encoding).has_value(); }
 
 EntryName read_entry_name(const std::string& raw, const std::string& standard, const std::string& encoding) {
   const bool is_legacy = raw != standard && !std::all_of(raw.begin(), raw.end(), is_ascii);
-  const std::optional<std::string> converted = is_legacy && !encoding.empty() ? to_utf8(raw, encoding) : std::nullopt;
+  const std::optional<std::string> converted =
+      is_legacy && !encoding.empty() ? platform::to_utf8(raw, encoding) : std::nullopt;
   EntryName entry{.is_guessed = is_legacy && !converted};
   const std::string name = with_slashes(converted.value_or(standard), entry.is_guessed);
   entry.is_folder = name.ends_with('/');

@@ -164,9 +164,4 @@ ChildProcess::Line ChildProcess::exchange_lines(std::string_view input, std::chr
   return {std::move(text), fmt::format("did not answer within {} s of real time", timeout.count()), true};
 }
 
-void show_lock_output(std::string_view text) {
-  static const bool is_wanted = std::getenv("LOCKSTEP_LOCK_OUTPUT") != nullptr;
-  if (is_wanted) std::fwrite(text.data(), 1, text.size(), stderr);
-}
-
 }  // namespace lockstep
