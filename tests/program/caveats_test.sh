@@ -54,7 +54,7 @@ has_caveat expired_lease:bob 'after its lease had expired' '/clients/bob/does/1/
 has_caveat store_timeout:alice 'timed out' '/duration=10min;/faults=[{"at": "0s", "pause": "db"}]'
 has_caveat ineffective_setting:extension 'before it is renewed' '/algorithm/extension={"every": "6s"}'
 has_caveat unused_choices 'nowhere' '/choices=[{"stream": "nowhere", "ordinal": 1, "value": 1}]'
-has_caveat 'idle_fault:slow alice' 'changed nothing' '/faults=[{"at": "8s", "slow": "alice", "times": 100, "for": "20s"}]'
+has_caveat 'idle_fault:slow alice' 'changed nothing' '/faults=[{"at": "1.5s", "slow": "alice", "times": 100, "for": "20s"}]'
 has_caveat idle_fault:split 'changed nothing' \
   '/algorithm/name=redlock;/nodes/count=5;/faults=[{"name": "split", "at": "0s", "partition": [["n1", "n2"], ["n3", "n4", "n5"]]}]'
 has_caveat 'idle_fault:step_clock n1' 'changed nothing' '/faults=[{"at": "0s", "step_clock": "n1", "by": "20s"}]'

@@ -14,13 +14,23 @@ namespace lockstep {
 namespace {
 
 /// Clients that were refused a lock, and never got it. They no longer wait, but nor is their work done.
-std::size_t given_up(const Run& run) {
+std::set<std::pair<ProcessId, Resource>> given_up(const Run& run) {
   std::set<std::pair<ProcessId, Resource>> refused;
   for (const Acquisition& one : run.history.acquisitions())
     if (one.refused) refused.emplace(one.client, one.resource);
   for (const Acquisition& one : run.history.acquisitions())
     if (one.granted) refused.erase({one.client, one.resource});
-  return refused.size();
+  return refused;
+}
+
+/// A deadlock's victim gives up in the failure too, and a remedy has to help it.
+bool lets_clients_give_up(const Run& changed, const Run& failed) {
+  auto excused = given_up(failed);
+  for (const Violation& violation : failed.violations)
+    for (const ProcessId client : violation.clients)
+      if (violation.check == Check::deadlock)
+        std::erase_if(excused, [client](const auto& one) { return one.first == client; });
+  return given_up(changed).size() > excused.size();
 }
 
 std::set<std::string_view> acquired_locks(const Run& run) {
@@ -228,7 +238,7 @@ std::optional<Experiment> Experimenter::perform(Experiment experiment, bool is_s
     experiment.effect = Effect::nobody_acquires;
   else if (misses_a_fault(*scenario, *done))
     experiment.effect = Effect::fault_missed;
-  else if (abandons_work(*scenario, *done) || (is_liveness(failure_.check) && given_up(*done) > given_up(baseline_)))
+  else if (abandons_work(*scenario, *done) || (is_liveness(failure_.check) && lets_clients_give_up(*done, baseline_)))
     experiment.effect = Effect::work_not_done;
   else if (is_coincidence(*scenario, experiment))
     experiment.effect = Effect::coincidental;
