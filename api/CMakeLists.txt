@@ -1,5 +1,5 @@
 # <lockstep/lockstep.hpp>. Only lockstep::cli links the command line and the viewer.
-lockstep_library(lockstep OPTIMISE -Og PARTS . LINKS lockstep::sweep)
+lockstep_library(lockstep OPTIMISE -Og PARTS . LINKS lockstep_sweep lockstep_search)
 target_include_directories(lockstep_lockstep PUBLIC
   $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}/include>
   $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}>)
@@ -8,8 +8,11 @@ target_compile_definitions(lockstep_lockstep INTERFACE
   $<BUILD_INTERFACE:LOCKSTEP_CATALOGUE_FOLDER="${PROJECT_SOURCE_DIR}/scenarios">
   $<INSTALL_INTERFACE:LOCKSTEP_CATALOGUE_FOLDER="$<INSTALL_PREFIX>/${CMAKE_INSTALL_DATADIR}/lockstep/scenarios">)
 
-lockstep_library(cli OPTIMISE -Og PARTS cli LINKS lockstep::lockstep lockstep::other_commands)
+if(LOCKSTEP_LIBRARY_ONLY)
+  return()
+endif()
+lockstep_library(cli OPTIMISE -Og PARTS cli LINKS lockstep_lockstep lockstep_other_commands)
 if(LOCKSTEP_HAS_IMGUI)
-  target_link_libraries(lockstep_cli PRIVATE lockstep::viewer)
+  target_link_libraries(lockstep_cli PRIVATE lockstep_viewer)
   target_compile_definitions(lockstep_cli PRIVATE LOCKSTEP_HAS_VIEWER)
 endif()

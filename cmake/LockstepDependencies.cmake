@@ -3,7 +3,9 @@ include(LockstepSources)
 
 # conda-forge's compiler has a C library of its own, with which the system's headers do not compile.
 get_filename_component(compiler_prefix ${CMAKE_CXX_COMPILER}/../.. ABSOLUTE)
-if(PROJECT_IS_TOP_LEVEL AND EXISTS ${compiler_prefix}/conda-meta)
+if(PROJECT_IS_TOP_LEVEL AND APPLE AND EXISTS ${compiler_prefix}/conda-meta)
+  list(PREPEND CMAKE_PREFIX_PATH ${compiler_prefix})  # OpenGL comes from the SDK
+elseif(PROJECT_IS_TOP_LEVEL AND EXISTS ${compiler_prefix}/conda-meta)
   list(PREPEND CMAKE_PREFIX_PATH ${compiler_prefix})
   list(APPEND CMAKE_FIND_ROOT_PATH ${CMAKE_PREFIX_PATH})
   foreach(kind INCLUDE LIBRARY PACKAGE)
@@ -22,9 +24,7 @@ endfunction()
 
 lockstep_require(Boost libboost-graph-dev 1.74)
 lockstep_require(nlohmann_json nlohmann-json3-dev 3.11)
-lockstep_require(CLI11 libcli11-dev)
 lockstep_require(fmt libfmt-dev)
-lockstep_require(ZLIB zlib1g-dev)
 lockstep_require(PkgConfig pkg-config)
 find_package(PkgConfig QUIET)  # its variables, outside the function
 find_package(Threads REQUIRED)
@@ -41,6 +41,12 @@ pkg_check_modules(LUA QUIET IMPORTED_TARGET lua5.1-c++)
 if(NOT LUA_FOUND)
   lockstep_lua_from_source()
 endif()
+
+if(LOCKSTEP_LIBRARY_ONLY)
+  return()
+endif()
+lockstep_require(CLI11 libcli11-dev)
+lockstep_require(ZLIB zlib1g-dev)
 
 # Through pkg-config, since Debian's CMake package of libzip also requires its command-line tools.
 pkg_check_modules(LIBZIP QUIET IMPORTED_TARGET libzip)

@@ -4,7 +4,7 @@ set(LOCKSTEP_GUI AUTO CACHE STRING "The timeline viewer: ON, OFF, or AUTO (if De
 set(gui_packages "libimgui-dev libstb-dev libglfw3-dev libgl-dev pkg-config")
 set(LOCKSTEP_HAS_IMGUI FALSE)
 set(LOCKSTEP_HAS_WINDOW FALSE)
-if(LOCKSTEP_GUI)
+if(LOCKSTEP_GUI AND NOT LOCKSTEP_LIBRARY_ONLY)
   find_package(imgui QUIET)
   find_package(glfw3 3.3 CONFIG QUIET)
   set(OpenGL_GL_PREFERENCE GLVND)

@@ -52,6 +52,8 @@ foreach(header ${headers})
   install(FILES ${header} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep/${folder})
 endforeach()
 install(DIRECTORY include/lockstep DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
+install(DIRECTORY ${PROJECT_BINARY_DIR}/compat/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep)
+install(FILES compat/clock_line.hpp compat/lock.hpp compat/operations.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep/compat)
 
 configure_package_config_file(cmake/lockstepConfig.cmake.in ${CMAKE_CURRENT_BINARY_DIR}/lockstepConfig.cmake
                               INSTALL_DESTINATION ${package_folder})

@@ -1,39 +1,73 @@
-# lockstep_library(NAME [OPTIMISE level] [PARTS folder-or-file...] [EXCEPT file...] [LINKS target...]): the library
-# lockstep::NAME, from these sources and from every .cpp in these folders but programs (*_main.cpp).
-#
-# With CMAKE_UNITY_BUILD a library is one translation unit. Most of the compiler's time goes into headers and their
-# templates, once a unit, so there are few libraries of several folders each. Which folder may include which is checked
-# by tests/tidy.
-function(lockstep_library name)
-  cmake_parse_arguments(LIBRARY "" "OPTIMISE" "PARTS;EXCEPT;LINKS" ${ARGN})
-  add_library(lockstep_${name} STATIC)
-  list(TRANSFORM LIBRARY_EXCEPT PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
-  foreach(part ${LIBRARY_PARTS})
+# With LOCKSTEP_QUICK_BUILD, these units have -O1 and all others -Og. They take most of the time of a sweep.
+set(lockstep_quick_units core scenario analysis_hot)
+
+# lockstep_sources(VARIABLE folder-or-file...): every .cpp in these folders, but no program (*_main.cpp).
+function(lockstep_sources variable)
+  set(all)
+  foreach(part ${ARGN})
     get_filename_component(sources ${part} ABSOLUTE)
     if(IS_DIRECTORY ${sources})
       file(GLOB sources CONFIGURE_DEPENDS ${sources}/*.cpp)
       list(FILTER sources EXCLUDE REGEX "_main\\.cpp$")
-      list(REMOVE_ITEM sources "" ${LIBRARY_EXCEPT})
     endif()
-    target_sources(lockstep_${name} PRIVATE ${sources})
+    list(APPEND all ${sources})
   endforeach()
+  set(${variable} ${all} PARENT_SCOPE)
+endfunction()
+
+# lockstep_library(NAME [OPTIMISE level] PARTS part... [EXCEPT file...] [HOT level part...] [LINKS target...]): the
+# library lockstep_NAME. HOT parts are optimised more than the rest. compat/ gives each library its public name.
+#
+# With CMAKE_UNITY_BUILD a library is one translation unit, and its HOT parts a second. Most of the compiler's time goes
+# into headers and their templates, once a unit, so there are few libraries of several folders each.
+function(lockstep_library name)
+  cmake_parse_arguments(LIBRARY "" "OPTIMISE" "PARTS;EXCEPT;HOT;LINKS" ${ARGN})
+  list(POP_FRONT LIBRARY_HOT hot_level)
+  lockstep_sources(sources ${LIBRARY_PARTS})
+  lockstep_sources(hot ${LIBRARY_HOT})
+  lockstep_sources(excepted ${LIBRARY_EXCEPT})
+  list(REMOVE_ITEM sources "" ${excepted} ${hot})
+  foreach(link ${LIBRARY_LINKS})
+    if(link MATCHES "^lockstep_" AND NOT TARGET ${link})
+      message(FATAL_ERROR "${name} links ${link}, which comes later. A cycle would make each user of one link both.")
+    endif()
+  endforeach()
+
+  add_library(lockstep_${name} STATIC ${sources})
+  lockstep_unit(${name} "${LIBRARY_OPTIMISE}" ${LIBRARY_LINKS})
+  set_property(GLOBAL APPEND PROPERTY LOCKSTEP_OWN_LIBRARIES ${name})
+  if(hot AND CMAKE_BUILD_TYPE STREQUAL "Release" AND (NOT LOCKSTEP_QUICK_BUILD OR ${name}_hot IN_LIST lockstep_quick_units))
+    add_library(lockstep_${name}_hot OBJECT ${hot})
+    lockstep_unit(${name}_hot ${hot_level} ${LIBRARY_LINKS})
+    set(hot $<TARGET_OBJECTS:lockstep_${name}_hot>)
+  endif()
+  target_sources(lockstep_${name} PRIVATE ${hot})
+endfunction()
+
+function(lockstep_unit name level)
   target_include_directories(lockstep_${name} PUBLIC
     $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>
     $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}/lockstep>)
   target_compile_features(lockstep_${name} PUBLIC cxx_std_20)
-  target_link_libraries(lockstep_${name} PUBLIC ${LIBRARY_LINKS})
-  if(LIBRARY_OPTIMISE)
-    lockstep_optimise(${LIBRARY_OPTIMISE} lockstep_${name})
+  target_link_libraries(lockstep_${name} PUBLIC ${ARGN})
+  if(LOCKSTEP_QUICK_BUILD AND name IN_LIST lockstep_quick_units)
+    set(level -O1)
+  elseif(LOCKSTEP_QUICK_BUILD)
+    set(level -Og)
+  endif()
+  if(level)
+    lockstep_optimise(${level} lockstep_${name})
   endif()
   if(TARGET lockstep_headers)
     target_precompile_headers(lockstep_${name} REUSE_FROM lockstep_headers)
   endif()
-  lockstep_publish(${name})
 endfunction()
 
+# lockstep_publish(NAME [PUBLIC_NAME]): other projects know lockstep_NAME as lockstep::PUBLIC_NAME.
 function(lockstep_publish name)
-  add_library(lockstep::${name} ALIAS lockstep_${name})
-  set_target_properties(lockstep_${name} PROPERTIES EXPORT_NAME ${name})
+  list(GET ARGV -1 public_name)
+  add_library(lockstep::${public_name} ALIAS lockstep_${name})
+  set_target_properties(lockstep_${name} PROPERTIES EXPORT_NAME ${public_name})
   set_property(GLOBAL APPEND PROPERTY LOCKSTEP_LIBRARIES lockstep_${name})
 endfunction()
 
@@ -42,5 +76,17 @@ endfunction()
 function(lockstep_optimise level)
   foreach(target ${ARGN})
     target_compile_options(${target} PRIVATE $<$<CONFIG:Release>:${level}>)
+  endforeach()
+endfunction()
+
+# lockstep_compile_edits_alone(folder...): ./lockstep lists the sources that were edited, so that the next edit of one
+# does not compile its whole unit.
+function(lockstep_compile_edits_alone)
+  set(list ${PROJECT_BINARY_DIR}/edited-sources.txt)
+  file(APPEND ${list} "")
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${list})
+  file(STRINGS ${list} sources)
+  foreach(source ${sources})
+    set_source_files_properties(${source} DIRECTORY ${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   endforeach()
 endfunction()

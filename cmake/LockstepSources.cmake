@@ -7,7 +7,7 @@ function(lockstep_fetch name package url hash)
   string(TOUPPER FETCHCONTENT_SOURCE_DIR_${name} local_copy)
   if(NOT ${local_copy})
     message(STATUS "${name} (on Debian: ${package}) is not installed, so it is compiled from ${url}. "
-                   "Without a network, name an unpacked copy: cmake --preset release -D${local_copy}=FOLDER")
+                   "Without a network, name an unpacked copy: cmake --preset quick -D${local_copy}=FOLDER")
   endif()
   FetchContent_Declare(${name} URL ${url} URL_HASH SHA256=${hash} INACTIVITY_TIMEOUT 60 ${ARGN})
   FetchContent_MakeAvailable(${name})
@@ -45,8 +45,10 @@ function(lockstep_lua_from_source)
   set_source_files_properties(${sources} PROPERTIES LANGUAGE CXX)
   lockstep_source_library(lua PkgConfig::LUA ${lua} ${sources})
   target_compile_definitions(lockstep_lua PRIVATE LUA_USE_POSIX)
-  install(FILES ${lua}/lua.h ${lua}/luaconf.h ${lua}/lualib.h ${lua}/lauxlib.h
-          DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep COMPONENT library)
+  if(NOT LOCKSTEP_LIBRARY_ONLY)
+    install(FILES ${lua}/lua.h ${lua}/luaconf.h ${lua}/lualib.h ${lua}/lauxlib.h
+            DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep COMPONENT library)
+  endif()
 endfunction()
 
 function(lockstep_libcsv_from_source)

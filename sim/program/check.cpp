@@ -46,8 +46,7 @@ std::vector<std::string> doubts_about_exercise(const std::string& file, const Sc
   }
 }
 
-bool check_experiment(const Json& values, const std::string& file, const Console& console) {
-  const PlannedExperiment planned = plan_experiment(values, file);
+bool check_experiment(const PlannedExperiment& planned, const std::string& file, const Console& console) {
   console.out.flush();
   for (const std::string& problem : planned.problems) console.err << problem;
   if (!planned.problems.empty()) return false;
@@ -60,17 +59,25 @@ bool check_experiment(const Json& values, const std::string& file, const Console
   return true;
 }
 
-int check_command(const std::vector<std::string>& paths, const CommandContext& context, FaultModelCheck search) {
+Json values_unless_piped(const std::string& file) {
+  std::error_code error;
+  return std::filesystem::is_regular_file(file, error) ? read_values_of_file(file).json.value_or(Json()) : Json();
+}
+
+int check_command(const std::vector<std::string>& paths, const CommandContext& context, FaultModelCheck search, ExperimentPlanner plan) {
   const Console& console = context.console;
   const FoundFiles found = find_scenarios(paths, context.program_folder);
+  for (const std::string& file : found.files)
+    if ((plan == nullptr && has_experiment(values_unless_piped(file))) ||
+        (search == nullptr && values_unless_piped(file).contains("fault_model")))
+      return needs_sweeps;
   bool all_sound = found.problems.empty();
   for (const std::string& problem : found.problems) console.err << "lockstep check: " << problem << "\n";
   for (const std::string& file : found.files) {
     const ReadResult result = read_scenario_file(file);
-    std::error_code error;
-    const Json values = std::filesystem::is_regular_file(file, error) ? read_values_of_file(file).json.value_or(Json()) : Json();
+    const Json values = values_unless_piped(file);
     if (has_experiment(values)) {
-      all_sound &= check_experiment(values, file, console);
+      all_sound &= check_experiment(plan(values, file), file, console);
     } else if (result.scenario && result.problems.empty()) {
       console.out << plain(file) << ": " << styled(console, Style::good, "ok") << "\n";
       for (const std::string& warning : analysis::setup_warnings(*result.scenario)) console.out << "  " << warning << "\n";
@@ -87,16 +94,14 @@ int check_command(const std::vector<std::string>& paths, const CommandContext& c
 
 }  // namespace
 
-Action add_check(CLI::App& app, const CommandContext& context) { return add_check_with(app, context, nullptr); }
-
-Action add_check_with(CLI::App& app, const CommandContext& context, FaultModelCheck search) {
+Action add_check_with(CLI::App& app, const CommandContext& context, FaultModelCheck search, ExperimentPlanner plan) {
   CLI::App* command = app.add_subcommand("check", "Validate scenario files, and their exercises' answers");
   command->footer(check_examples);
   auto paths = std::make_shared<std::vector<std::string>>();
   command->add_option("FILE", *paths, "Scenario files, folders of them, or names from the catalogue")
       ->required()
       ->type_name("");
-  return [paths, context, search] { return check_command(*paths, context, search); };
+  return [paths, context, search, plan] { return check_command(*paths, context, search, plan); };
 }
 
 }  // namespace lockstep

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "sim/program/common/commands.hpp"
+#include "sim/sweep/engine/experiment.hpp"
 #include "sim/teach/exercise/exercise.hpp"
 
 namespace lockstep {
@@ -12,8 +13,10 @@ namespace lockstep {
 /// Returns warnings. Errors: RunError.
 using FaultModelCheck = std::vector<std::string> (*)(const grading::Exercise&);
 
-/// `search` may be nullptr.
-Action add_check_with(CLI::App& app, const CommandContext& context, FaultModelCheck search);
+using ExperimentPlanner = PlannedExperiment (*)(const Json& values, const std::string& file);
+
+/// Without `search` or `plan`, a file that needs it gives `needs_sweeps`, before anything is printed.
+Action add_check_with(CLI::App& app, const CommandContext& context, FaultModelCheck search, ExperimentPlanner plan);
 Action add_check_with_search(CLI::App& app, const CommandContext& context);
 
 }  // namespace lockstep

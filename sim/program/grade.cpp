@@ -174,7 +174,8 @@ class GradeCommand {
 }  // namespace
 
 Action add_check_with_search(CLI::App& app, const CommandContext& context) {
-  return add_check_with(app, context, grading::doubts_about_fault_model);
+  return add_check_with(app, context, grading::doubts_about_fault_model,
+                        [](const Json& values, const std::string& file) { return plan_experiment(values, file); });
 }
 
 Action add_grade(CLI::App& app, const CommandContext& context) {

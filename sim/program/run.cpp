@@ -26,7 +26,7 @@
 #include "sim/input/problem.hpp"
 #include "sim/scenario/batch.hpp"
 #include "sim/teach/exercise/assessment.hpp"
-#include "sim/sweep/engine/probability.hpp"
+#include "sim/program/run.hpp"
 
 namespace lockstep {
 namespace {
@@ -76,6 +76,7 @@ struct Work {
   std::optional<ExportFormat> format;
   ExportRun export_run = nullptr;  ///< if there is a format
   std::size_t jobs_each = 1;  ///< threads for the many runs that a "probability" takes
+  ProbabilityJudge judge_probabilities = nullptr;
   std::function<bool()> is_interrupted;
   bool finds_cause = false, is_json = false, is_strict = false;
   std::optional<Json> values;  ///< of the one scenario of a full report, with the changes of --with
@@ -103,8 +104,9 @@ struct Work {
     if (is_json && !run.violations.empty()) add_cause(finished.summary, scenario, run);
     if (values) apply_exercise(scenario, run, finished);
     if (format) finished.exported = export_run(scenario, run, *format, picture::Occasion::page);
-    for (JudgedExpectation& judged : judge_probabilities(scenario, options, jobs_each, is_interrupted, finished.summary.caveats))
-      finished.summary.expectations.push_back(std::move(judged));
+    if (judge_probabilities != nullptr)
+      for (JudgedExpectation& judged : judge_probabilities(scenario, options, jobs_each, is_interrupted, finished.summary.caveats))
+        finished.summary.expectations.push_back(std::move(judged));
     if (is_strict && finished.summary.expectations.empty() && !ignores_experiment(finished.summary))
       finished.summary.caveats.push_back(
           analysis::caveat_about(scenario.expect, CaveatKind::no_expectation, "", "it expects nothing, so no violation makes it fail"));
@@ -243,7 +245,7 @@ bool report_to_ci(const RunCommandOptions& options, const Console& console, cons
   return !failed;
 }
 
-int run_command(const RunCommandOptions& options, const CommandContext& context) {
+int run_command(const RunCommandOptions& options, const CommandContext& context, ProbabilityJudge judge) {
   const Console& console = context.console;
   const ParsedRunOptions parsed = parse(*options.run);
   if (!parsed.error.empty()) return refuse(console, "run", parsed.error);
@@ -277,7 +279,11 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
     return bad_input;
   }
 
+  for (const Scenario& scenario : *scenarios)
+    if (judge == nullptr && !scenario.expect.probabilities.empty()) return needs_sweeps;
+
   const auto work = std::make_shared<Work>();
+  work->judge_probabilities = judge;
   work->options = parsed.options;
   work->options.records_details = !options.trace.empty();
   work->jobs_each = scenarios->size() == 1 ? jobs : 1;
@@ -350,7 +356,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
 
 }  // namespace
 
-Action add_run(CLI::App& app, const CommandContext& context) {
+Action add_run_with(CLI::App& app, const CommandContext& context, ProbabilityJudge judge) {
   CLI::App* command =
       app.add_subcommand("run", "Run scenarios and report violations; without a file, the whole catalogue");
   command->footer(run_examples);
@@ -374,7 +380,7 @@ Action add_run(CLI::App& app, const CommandContext& context) {
   command->add_flag("--quiet", options->quiet, "Print only failures")->excludes(json);
   command->add_flag("--details", options->details, "Also every violation, the numbers, the settings and the lesson");
   command->add_flag("--timing", options->timing, "Also print the elapsed real time");
-  return [options, context] { return run_command(*options, context); };
+  return [options, context, judge] { return run_command(*options, context, judge); };
 }
 
 }  // namespace lockstep

@@ -1,10 +1,10 @@
 # The same digests from every compiler and optimisation level: one small program, built several times.
 add_executable(digests digests.cpp)
-target_link_libraries(digests PRIVATE lockstep::scenario)
+target_link_libraries(digests PRIVATE lockstep_scenario)
 
 # compilers_test.sh runs these under the sanitizers.
 add_executable(freed-frame EXCLUDE_FROM_ALL freed_frame.cpp)
-target_link_libraries(freed-frame PRIVATE lockstep::core)
+target_link_libraries(freed-frame PRIVATE lockstep_core)
 add_executable(random-faults EXCLUDE_FROM_ALL random_faults.cpp)
 
 if(LOCKSTEP_SANITIZE)
@@ -15,10 +15,10 @@ if(LOCKSTEP_SANITIZE)
   target_sources(random-faults PRIVATE ${generator})
   target_compile_options(random-faults PRIVATE -ffunction-sections)
   target_link_options(random-faults PRIVATE LINKER:--gc-sections)
-  target_link_libraries(random-faults PRIVATE lockstep::scenario)
+  target_link_libraries(random-faults PRIVATE lockstep_scenario)
   return()
 endif()
-target_link_libraries(random-faults PRIVATE lockstep::search)
+target_link_libraries(random-faults PRIVATE lockstep_search)
 
 # compilers_test(NAME LABEL COMPILER LEVEL [viewer|faults])
 function(compilers_test name label compiler level)

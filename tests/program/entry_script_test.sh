@@ -28,16 +28,16 @@ build_works() {
   tool cmake <<'TOOL'
 case $1 in
   --preset)
-    mkdir -p build/release/bin/plain
-    : >build/release/build.ninja
-    for option; do case $option in -D*=*) option=${option#-D}; echo "${option%%=*}:BOOL=${option#*=}" ;; esac; done >>build/release/CMakeCache.txt
-    grep -q CMAKE_COMMAND build/release/CMakeCache.txt || echo "CMAKE_COMMAND:INTERNAL=$0" >>build/release/CMakeCache.txt
-    [ ! -e "$STATE/tree/no-imgui" ] || ! grep -q GUI:BOOL=ON build/release/CMakeCache.txt
+    mkdir -p build/$2/bin
+    : >build/$2/build.ninja
+    for option; do case $option in -D*=*) option=${option#-D}; echo "${option%%=*}:BOOL=${option#*=}" ;; esac; done >>build/$2/CMakeCache.txt
+    grep -q CMAKE_COMMAND build/$2/CMakeCache.txt || echo "CMAKE_COMMAND:INTERNAL=$0" >>build/$2/CMakeCache.txt
+    [ ! -e "$STATE/tree/no-imgui" ] || ! grep -q GUI:BOOL=ON build/$2/CMakeCache.txt
     ;;
   --build)
     echo "[1/2] Building CXX object one.o"
     for target; do
-      case $target in *-viz-plain) target=plain/lockstep-viz ;; lockstep*) ;; *) continue ;; esac
+      case $target in lockstep* | test-*) ;; *) continue ;; esac
       { echo '#!/bin/sh'; echo "echo \"$target: \$*\"; exit 5"; } >"$2/bin/$target"
       chmod +x "$2/bin/$target"
     done
@@ -81,10 +81,10 @@ status 5 entry run "two words" --seed 7
 says out "lockstep-plain: run two words --seed 7"
 says err "missing packages: libfmt-dev"
 called "apt-get -q install -y --no-install-recommends libfmt-dev"
-called "cmake --preset release -DLOCKSTEP_TESTS=OFF"
+called "cmake --preset quick -DLOCKSTEP_REAL_CODE=OFF -DLOCKSTEP_TESTS=OFF"
 called "--target lockstep-plain"
 [ ! -e pytest ] || fail "only the tests need pytest"
-[ "$(readlink tree/build/bin)" = release/bin ] || fail "build/bin does not lead to release/bin"
+[ "$(readlink tree/build/bin)" = quick/bin ] || fail "build/bin does not lead to quick/bin"
 
 # The second time there is nothing to do, and nothing is said.
 forget
@@ -96,31 +96,38 @@ is_empty calls
 # A viewer that cannot be configured does not spoil the tree.
 touch tree/no-imgui
 status 2 entry view
-rm tree/build/release/bin/lockstep-plain
+rm tree/build/quick/bin/lockstep-plain
 status 5 entry list
 rm tree/no-imgui
 
-# The first viewer is not optimised either, and says so.
+# The viewer is added to the same build, and so is what a program says that it needs.
 forget
+status 5 entry --needs=sweeps run one.json
+says out "lockstep: run one.json"
 status 5 entry view one.json
-says out "plain/lockstep-viz: view one.json"
-says err "./lockstep view --optimised"
+says out "lockstep: view one.json"
 called "-DLOCKSTEP_GUI=ON"
-[ ! -e tree/build/release/bin/lockstep ] || fail "the viewer waited for the optimised program"
 status 5 entry export one.json --out slide.png
-says out "plain/lockstep-viz: export"
 is_empty err
+status 5 entry --needs=real-code confirm one.json
+says out "lockstep: confirm one.json"
+called "-DLOCKSTEP_REAL_CODE=ON"
+[ ! -e tree/build/release ] || fail "something was compiled a second time"
+
+# Once asked for, the optimised build stays in use.
 status 5 entry view --optimised one.json
 says out "lockstep: view one.json"
+called "cmake --preset release -DLOCKSTEP_TESTS=OFF"
+rm -r tree/build/quick
 status 5 entry view
-says out "lockstep: view"
 is_empty err
+[ "$(readlink tree/build/bin)" = release/bin ] || fail "build/bin does not lead to release/bin"
 rm -r tree/build
 
-# A search needs the optimised program.
+# A search needs the whole program.
 status 5 entry explore one.json
 says out "lockstep: explore"
-rm tree/build/release/bin/lockstep
+rm tree/build/quick/bin/lockstep
 
 # So does an export. From then on, that program does everything.
 forget
@@ -130,7 +137,7 @@ called "--target lockstep"
 not_called "cmake --preset"
 status 5 entry list
 says out "lockstep: list"
-rm tree/build/release/bin/lockstep
+rm tree/build/quick/bin/lockstep
 status 5 entry run one.json --trace=out.svg
 says out "lockstep: run"
 
@@ -148,6 +155,8 @@ status 5 entry list
 called "cmake --build"
 not_called "cmake --preset"
 not_called "apt-get"
+status 5 entry list
+[ "$(cat tree/build/quick/edited-sources.txt)" = sim/one.cpp ] || fail "the edited source is not listed once"
 
 # A failing build shows its log and stops before the program.
 tool cmake <<'TOOL'
@@ -178,7 +187,7 @@ status 5 entry list
 called "timeout 60 "
 grep ' min$' err >progress
 printf 'lockstep: building %s/3 after %s min\n' 1 1 2 2 3 3 | diff - progress || fail "other lines of progress"
-[ "$(wc -l <tree/build/release/lockstep-build.log)" -eq 4 ] || fail "the log is not whole"
+[ "$(wc -l <tree/build/quick/lockstep-build.log)" -eq 4 ] || fail "the log is not whole"
 ln -sf "$(command -v timeout)" tools/timeout
 build_works
 
@@ -195,7 +204,7 @@ status 0 entry test -R redlock
 called "apt-get -q install -y --no-install-recommends python3-pytest"
 says err "Catch2 3"
 called "apt-get -q install -y --no-install-recommends libcatch2-dev"
-called "cmake --preset release -DLOCKSTEP_TESTS=ON -DLOCKSTEP_GUI=ON"
+called "cmake --preset quick -DLOCKSTEP_REAL_CODE=OFF -DLOCKSTEP_TESTS=ON -DLOCKSTEP_GUI=ON"
 says err xdotool
 called "ctest --test-dir"
 called "--target quick-tests lockstep"
@@ -222,6 +231,15 @@ status 0 entry test
 not_called "apt-get"
 not_called "cmake --preset"
 
+# One test program is built alone.
+mkdir -p tree/tests tree/build/quick/tests
+cp "$source_folder/tests/CMakeLists.txt" tree/tests/
+status 5 entry test algorithms "redlock*"
+says out "test-algorithms: redlock*"
+step grep -e '--target test-algorithms$' calls
+status 2 entry test algorithm
+says err viz_model
+
 # From another folder, through a link, the tree is still found.
 forget
 ln -sf "$PWD/tree/lockstep" link-to-lockstep
@@ -239,11 +257,11 @@ called dpkg-query
 # That of environment.yml replaces the system's tools, and stays in use in another shell.
 cp tools/cmake environment/bin/cmake
 cp tools/ninja environment/bin/c++
-echo "CMAKE_COMMAND:INTERNAL=/usr/bin/cmake" >tree/build/release/CMakeCache.txt
+echo "CMAKE_COMMAND:INTERNAL=/usr/bin/cmake" >tree/build/quick/CMakeCache.txt
 forget
 status 5 entry list
 says err "the build starts again"
-says tree/build/release/CMakeCache.txt environment/bin/cmake
+says tree/build/quick/CMakeCache.txt environment/bin/cmake
 unset CONDA_PREFIX
 rm tools/cmake
 status 0 entry test

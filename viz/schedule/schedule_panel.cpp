@@ -7,7 +7,7 @@
 #include "sim/analysis/index/wording.hpp"
 #include "sim/kernel/ascii.hpp"
 #include "sim/kernel/phrases.hpp"
-#include "sim/teach/stage/pen.hpp"
+#include "sim/report/stage/pen.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/schedule/schedule_parts.hpp"
 #include "viz/shell/by_hand_panel.hpp"

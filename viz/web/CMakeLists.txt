@@ -1,11 +1,11 @@
 # The viewer for a browser: lockstep.js, lockstep.wasm, and lockstep.data with the catalogue and the fonts.
 add_executable(lockstep-web choose_exports.cpp course_exports.cpp exports.cpp lock_exports.cpp page.cpp tasks.cpp)
-target_link_libraries(lockstep-web PRIVATE lockstep::viz)
+target_link_libraries(lockstep-web PRIVATE lockstep_viz)
 lockstep_optimise(-O2 lockstep-web)
 # For a smaller download. The time of a frame goes into the pictures, that of a run into the simulator, and neither
 # into these.
 set(compact lockstep_viz lockstep_viz_lab lockstep_choose lockstep_experiment lockstep_exports lockstep_format lockstep_report
-            lockstep_teach)
+            lockstep_teach lockstep_search lockstep_platform)
 lockstep_optimise(-Oz ${compact})
 set_target_properties(${compact} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they have another level
 

@@ -3,9 +3,9 @@
 #include <optional>
 
 #include "sim/report/picture/sheet_svg.hpp"
+#include "sim/report/stage/stage.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/teach/course/session.hpp"
-#include "sim/teach/stage/stage.hpp"
 #include "viz/editor/view_link.hpp"
 #include "viz/web/browser.hpp"
 

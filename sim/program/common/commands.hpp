@@ -13,6 +13,9 @@
 
 namespace lockstep {
 
+/// Not an exit status: the action cannot do this without sweeps. See plain_main.cpp.
+inline constexpr int needs_sweeps = -1;
+
 /// For a command line that makes no sense: says why, and gives the exit status that tells a script.
 inline int refuse(const Console& console, std::string_view command, const std::string& sentence) {
   console.err << "lockstep " << command << ": " << sentence << "\n";
@@ -30,7 +33,6 @@ std::vector<AddCommand> all_commands();
 Action add_run(CLI::App& app, const CommandContext& context);
 Action add_choose(CLI::App& app, const CommandContext& context);
 Action add_matrix(CLI::App& app, const CommandContext& context);
-Action add_check(CLI::App& app, const CommandContext& context);
 Action add_list(CLI::App& app, const CommandContext& context);
 Action add_schema(CLI::App& app, const CommandContext& context);
 Action add_export(CLI::App& app, const CommandContext& context);

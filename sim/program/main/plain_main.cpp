@@ -1,9 +1,14 @@
 // The same program with fewer commands and without exports: what `./lockstep run` builds first, since the rest takes long to
 // compile.
-#include "sim/program/common/commands.hpp"
+#include "sim/program/check.hpp"
 #include "sim/program/common/run_program.hpp"
+#include "sim/program/main/hand_over.hpp"
+#include "sim/program/run.hpp"
 
 int main(int argc, char** argv) {
   using namespace lockstep;
-  return run_program(argc, argv, {add_run, add_check, add_list, add_schema}, nullptr);
+  const AddCommand run = [](CLI::App& app, const CommandContext& context) { return add_run_with(app, context, nullptr); };
+  const AddCommand check = [](CLI::App& app, const CommandContext& context) { return add_check_with(app, context, nullptr, nullptr); };
+  const int status = run_program(argc, argv, {run, check, add_list, add_schema}, nullptr);
+  return status == needs_sweeps ? hand_over(LOCKSTEP_SCRIPT, "--needs=sweeps", argc, argv) : status;
 }

@@ -128,17 +128,17 @@ class RedisInstallation : public Installation {
   }
 
   std::unique_ptr<Router> make_slot_table(const std::string& client) {
-    SlotTableOptions table{.redirections = static_cast<unsigned>(place_->redirections), .names = &world().trace()};
-    table.owners.resize(slots);
+    SlotTableOptions slot_table{.redirections = static_cast<unsigned>(place_->redirections), .names = &world().trace()};
+    slot_table.owners.resize(slots);
     for (const ClusterOptions::Member& member : cluster_.members) {
-      table.nodes.push_back(NodeId(member.id.value));
+      slot_table.nodes.push_back(NodeId(member.id.value));
       for (unsigned slot = member.first_slot; !member.master && slot <= member.last_slot; ++slot)
-        table.owners[slot] = NodeId(member.id.value);
+        slot_table.owners[slot] = NodeId(member.id.value);
     }
-    table.slots.resize(world().trace().resource_count() + 1);
-    for (std::uint32_t key = 1; key < table.slots.size(); ++key)
-      table.slots[key] = static_cast<std::uint16_t>(slot_of(world().trace().name_of(Resource(key))));
-    return std::make_unique<SlotTable>(std::move(table), world().choices().stream("client/" + client + "/route"));
+    slot_table.slots.resize(world().trace().resource_count() + 1);
+    for (std::uint32_t key = 1; key < slot_table.slots.size(); ++key)
+      slot_table.slots[key] = static_cast<std::uint16_t>(slot_of(world().trace().name_of(Resource(key))));
+    return std::make_unique<SlotTable>(std::move(slot_table), world().choices().stream("client/" + client + "/route"));
   }
 
   const GroupSettings* groups_;

@@ -12,7 +12,7 @@
 namespace lockstep::redis {
 namespace {
 
-std::string in_quotes(std::string_view name) { return '"' + std::string(name) + '"'; }
+std::string quoted_name(std::string_view name) { return '"' + std::string(name) + '"'; }
 
 /// No node replicates itself or a replica.
 void check_groups(const std::vector<NodeSpec>& nodes, Complaints& complaints) {
@@ -23,9 +23,9 @@ void check_groups(const std::vector<NodeSpec>& nodes, Complaints& complaints) {
     const auto master = by_name.find(master_name);
     if (master == by_name.end()) continue;
     if (master_name == node.name)
-      complaints.complain("/nodes", "makes " + in_quotes(node.name) + " a replica of itself");
+      complaints.complain("/nodes", "makes " + quoted_name(node.name) + " a replica of itself");
     else if (!settings_of(*master->second).replica_of.empty())
-      complaints.complain("/nodes", "makes " + in_quotes(node.name) + " a replica of " + in_quotes(master_name) +
+      complaints.complain("/nodes", "makes " + quoted_name(node.name) + " a replica of " + quoted_name(master_name) +
                                         ", which is a replica itself");
   }
 }
@@ -58,7 +58,7 @@ void check_sentinels(SentinelsSettings& sentinels, const std::vector<NodeSpec>& 
     const std::string pointer = "/sentinels/watch/" + std::to_string(i);
     if (complaints.one_of(pointer, "the name of a master that has replicas", masters) &&
         !seen.insert(sentinels.watch[i]).second)
-      complaints.expected(pointer, "each master once", in_quotes(sentinels.watch[i]) + " again");
+      complaints.expected(pointer, "each master once", quoted_name(sentinels.watch[i]) + " again");
   }
 }
 
@@ -118,7 +118,7 @@ void check_move(const Demands::FaultOnNodes& fault, const Demands& demands, cons
   for (const NodeSpec& node : deployment.nodes)
     if (node.name == to && !settings_of(node).replica_of.empty())
       return complaints.expected(fault.pointer + "/to", "a master",
-                                 in_quotes(to) + ", a replica of " + in_quotes(settings_of(node).replica_of));
+                                 quoted_name(to) + ", a replica of " + quoted_name(settings_of(node).replica_of));
   // A slot that only one fault moves is with its first owner until then.
   const auto moves_it = [&](const Demands::FaultOnNodes& other) {
     return other.kind == move_slot && slot_of(other.lock) == slot_of(fault.lock);
@@ -126,7 +126,7 @@ void check_move(const Demands::FaultOnNodes& fault, const Demands& demands, cons
   if (std::count_if(demands.faults.begin(), demands.faults.end(), moves_it) == 1 &&
       owner_of_slot(fault.lock, deployment.nodes) == to)
     complaints.complain(fault.pointer + "/to",
-                        "has no effect: the slot of " + in_quotes(fault.lock) + " is on " + in_quotes(to) + " from the start");
+                        "has no effect: the slot of " + quoted_name(fault.lock) + " is on " + quoted_name(to) + " from the start");
 }
 
 void check_fill(const Demands::FaultOnNodes& fault, const std::vector<NodeSpec>& nodes, Complaints& complaints) {
@@ -134,7 +134,7 @@ void check_fill(const Demands::FaultOnNodes& fault, const std::vector<NodeSpec>&
     const bool is_meant = std::find(fault.nodes.begin(), fault.nodes.end(), node.name) != fault.nodes.end();
     if (settings_of(node).memory.bytes != 0 || !is_meant) continue;
     return complaints.complain(fault.pointer + "/cache_fill",
-                               "has no effect on " + in_quotes(node.name) + ", which has no \"maxmemory\"");
+                               "has no effect on " + quoted_name(node.name) + ", which has no \"maxmemory\"");
   }
 }
 

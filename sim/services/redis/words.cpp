@@ -172,7 +172,7 @@ std::string_view migrated_sentence(const Fact& fact) {
   return "{process} keeps the keys of slot {value}, and does not know whether {peer} has them too.";
 }
 
-constexpr FactWords facts[] = {
+constexpr FactWords fact_words[] = {
     {.kind = fact::replica_synchronized,
      .name = "replica_synchronized",
      .phrase = synchronized,
@@ -261,7 +261,7 @@ constexpr PurposeWords purposes[] = {{op::compare_and_delete, "release script"},
 
 }  // namespace
 
-constexpr ServiceWords words{.operations = operations, .facts = facts, .errors = errors, .node = "Redis", .monitor = "sentinel",
+constexpr ServiceWords words{.operations = operations, .facts = fact_words, .errors = errors, .node = "Redis", .monitor = "sentinel",
                              .purposes = purposes};
 
 }  // namespace lockstep::redis

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/teach/stage/walkthrough.hpp"
+#include "sim/report/stage/walkthrough.hpp"
 
 namespace lockstep::course {
 

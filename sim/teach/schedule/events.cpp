@@ -4,9 +4,9 @@
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/kernel/phrases.hpp"
+#include "sim/report/stage/effect.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/teach/schedule/flights.hpp"
-#include "sim/teach/stage/effect.hpp"
 
 namespace lockstep::schedule {
 namespace {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/teach/stage/draft.hpp"
+#include "sim/report/stage/draft.hpp"
 
 namespace lockstep::schedule {
 

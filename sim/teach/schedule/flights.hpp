@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/teach/stage/effect.hpp"
+#include "sim/report/stage/effect.hpp"
 
 namespace lockstep::schedule {
 

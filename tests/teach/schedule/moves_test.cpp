@@ -5,6 +5,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "sim/kernel/random.hpp"
+#include "sim/report/stage/walkthrough.hpp"
 #include "sim/scenario/format/lessons.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
@@ -13,7 +14,6 @@
 #include "sim/teach/grade/grade.hpp"
 #include "sim/teach/schedule/client_code.hpp"
 #include "sim/teach/schedule/events.hpp"
-#include "sim/teach/stage/walkthrough.hpp"
 #include "sim/trace/store_operations.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/teach/schedule/network_truth.hpp"
