@@ -9,6 +9,7 @@
 #include "sim/analysis/programs.hpp"
 #include "sim/check/words.hpp"
 #include "sim/input/limits.hpp"
+#include "sim/scenario/format/number_bound.hpp"
 #include "sim/scenario/format/workload.hpp"
 
 namespace lockstep::analysis {
@@ -59,16 +60,33 @@ std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Expectations
   return caveats;
 }
 
+bool needs_end_of_outage(const NumberExpectation& bound, const Scenario& scenario) {
+  const std::optional<CostMetric> cost = cost_metric(bound.metric);
+  return cost && !holds(bound, HUGE_VAL) &&
+         (cost->kind == CostMetric::Kind::longest_outage || (cost->is_wait() && has_endless_arrivals(scenario)));
+}
+
+Caveat caveat_of_unfinished_outage(const Expectations& expect) {
+  return caveat_about(expect, CaveatKind::ends_too_soon, "",
+                      "a run ends during its longest outage, so a limit on outages or waits may only seem to hold. Use "
+                      "a longer duration");
+}
+
 std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Run& run) {
   const std::vector<NumberExpectation>& bounds = scenario.expect.numbers;
   const bool asks_throughput = std::any_of(bounds.begin(), bounds.end(),
                                            [](const NumberExpectation& one) { return one.metric == "throughput"; });
-  if (!asks_throughput && !has_steady_arrivals(scenario)) return {};
+  const bool limits_outage = std::any_of(
+      bounds.begin(), bounds.end(), [&](const NumberExpectation& one) { return needs_end_of_outage(one, scenario); });
+  if (!asks_throughput && !limits_outage && !has_steady_arrivals(scenario)) return {};
   const std::shared_ptr<const cost::Costs> costs = cost::costs_of(run, scenario, {});
   cost::Load load;
   const bool is_cut = run.costs == nullptr && costs->length == traced_length(scenario);
   if (!is_cut || costs->length == scenario.duration) load.add(*costs, run, scenario);
-  return caveats_of_load(scenario, scenario.expect, load, is_cut ? scenario.duration : costs->length, asks_throughput);
+  std::vector<Caveat> caveats =
+      caveats_of_load(scenario, scenario.expect, load, is_cut ? scenario.duration : costs->length, asks_throughput);
+  if (limits_outage && load.ended_in_outage > 0) caveats.push_back(caveat_of_unfinished_outage(scenario.expect));
+  return caveats;
 }
 
 }  // namespace lockstep::analysis

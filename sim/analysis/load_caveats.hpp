@@ -11,7 +11,12 @@ namespace lockstep::analysis {
 std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Expectations& expect, const cost::Load& load,
                                     Duration length, bool needs_lasting_work);
 
-/// The same of one run.
+/// Whether an outage that the end of a run interrupts could still break this bound, and no other caveat would say so.
+bool needs_end_of_outage(const NumberExpectation& bound, const Scenario& scenario);
+/// For such a bound, if Load::ended_in_outage.
+Caveat caveat_of_unfinished_outage(const Expectations& expect);
+
+/// All of these, of one run.
 std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Run& run);
 
 }  // namespace lockstep::analysis

@@ -217,7 +217,9 @@ std::optional<FinalOutage> blocked_lock(const Scenario& scenario, const Run& run
   if (const StuckLock* stuck = first_reported(unended, run, run)) return outage_of(*stuck, run, 0s);
   if (std::optional<FinalOutage> outage = overdue_holder(scenario, run)) return outage;
 
-  std::erase_if(unended, [&](const StuckLock& one) { return end - one.refused_until > bound; });
+  // A lock that is drawn from many may have been free for long, without anybody asking for it.
+  const Duration recently = !unended.empty() && draws_locks(scenario) ? std::min(bound, end.since_zero() / 10) : bound;
+  std::erase_if(unended, [&](const StuckLock& one) { return end - one.refused_until > recently; });
   // No duration helps a run that was stopped before its end, or a bound that is off.
   if (unended.empty() || end.since_zero() < scenario.duration || bound > Duration::max() / 4) return std::nullopt;
   Scenario longer = scenario;

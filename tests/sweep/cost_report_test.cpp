@@ -43,6 +43,42 @@ TEST_CASE("costs: the headline says what makes a leader look fast") {
   CHECK_THAT(answer_with(R"({"/populations/c/hold": "1ms"})"), !ContainsSubstring("But"));
 }
 
+TEST_CASE("costs: an outage of the service has its length for any number of locks") {
+  const CostSweep swept(R"({
+    "duration": "60s", "algorithm": {"name": "set-token", "ttl": "1s"}, "faults": [{"at": "20s", "crash": "n1", "for": "20s"}],
+    "populations": {"u": {"rate": "10/s", "max_clients": 20, "does": [
+      {"acquire": {"name": "row", "count": 1}, "within": "200ms"}, {"work": "5ms"}, {"release": "row"}]}},
+    "experiment": {"runs": 10, "parameters": {"/populations/u/does/0/acquire/count": [1, 100, 1000000]}, "metrics": ["longest_outage"]}})");
+  for (std::size_t point = 0; point < 3; ++point) CHECK(swept.metric(0, point).value == Approx(20e9).epsilon(0.06));
+  CHECK_FALSE(swept.caveats().contains("outage"));
+}
+
+TEST_CASE("costs: a limit that an unfinished outage might still exceed has a caveat") {
+  constexpr std::string_view late_crash = R"({
+    "duration": "60s", "algorithm": "redisson-lock", "faults": [{"at": "55s", "crash": "c"}],
+    "populations": {"u": {"rate": "1/s", "max_clients": 60, "lock": "a", "hold": "50ms"}},
+    "clients": {"c": {"starts": "54s", "does": [{"acquire": "a"}, {"work": "2s"}, {"release": "a"}]}},
+    "experiment": {"runs": 3, "expect": {"numbers": {"longest_outage": "< 40s"}}}})";
+  CHECK(CostSweep(late_crash).caveats().contains("ends_too_soon"));
+  CHECK_FALSE(CostSweep(late_crash, {"/duration=120s"}).caveats().contains("ends_too_soon"));
+}
+
+TEST_CASE("costs: a chart says if a constant delay, a short run or arrivals that are left out decide it") {
+  constexpr std::string_view mixed = R"({
+    "duration": "10s", "algorithm": "redisson-lock",
+    "populations": {"u": {"rate": "3/s", "max_clients": 20, "lock": "a", "hold": "100ms"},
+                    "c": {"count": 3, "lock": "a", "think": "1s", "hold": "100ms"}},
+    "experiment": {"runs": 2, "metrics": ["fairness", "acquire_latency.p99"]}})";
+  const auto footnote_with = [mixed](const std::vector<std::string>& changes) {
+    const CostSweep swept(mixed, changes);
+    return experiment::figure_of(swept.report, experiment::chosen_measures(swept.report)).figure.footnote;
+  };
+  CHECK_THAT(footnote_with({}), ContainsSubstring("delay is constant") && ContainsSubstring("100 times") &&
+                                    ContainsSubstring("leaves out the arrivals"));
+  CHECK_THAT(footnote_with({"/duration=300s", R"(/network/one_way_delay={"uniform": ["1ms", "2ms"]})"}),
+             !ContainsSubstring("delay is constant") && !ContainsSubstring("100 times"));
+}
+
 TEST_CASE("costs: a wait that began in the warm-up counts, and that of a client who is not measured does not") {
   constexpr std::string_view late_grant = R"({
     "duration": "20s", "warm_up": "5s", "nodes": {"service": "sql"}, "algorithm": "sql-advisory",

@@ -10,8 +10,14 @@ AcquireLog::LockState& AcquireLog::state_of(Resource lock) {
   return locks_[lock.value];
 }
 
-void AcquireLog::count(const Call& call, std::int32_t change, TrueTime at, bool has_failed) {
-  LockState& lock = state_of(call.lock);
+void AcquireLog::count(const Call& call, std::int32_t change, TrueTime at, std::optional<AcquireRecord::End> end) {
+  const bool is_refused = end == AcquireRecord::End::refused;
+  // One of many locks may have been free since its last refusal, which an unfinished acquire does not disprove.
+  count_in(state_of(call.lock), call, change, at, is_refused);
+  count_in(all_locks_, call, change, at, is_refused || end == AcquireRecord::End::unfinished);
+}
+
+void AcquireLog::count_in(LockState& lock, const Call& call, std::int32_t change, TrueTime at, bool has_failed) {
   const bool is_out = lock.waiting > 0 && lock.working == 0;
   // An acquire that succeeds shows nothing about the time since the last one failed.
   if (const TrueTime since = std::max(warm_up_, has_failed ? lock.wanted_since : lock.waiting_since); is_out)
@@ -42,11 +48,10 @@ void AcquireLog::grant(ClientState& client, Call& call, const Fact& fact) {
 }
 
 void AcquireLog::close(ProcessId id, std::size_t call, TrueTime at, AcquireRecord::End outcome) {
-  using enum AcquireRecord::End;
   ClientState& client = clients_[id.value];
   const Call closed = client.calls[call];
   client.calls.erase(client.calls.begin() + static_cast<std::ptrdiff_t>(call));
-  if (!client.is_paused) count(closed, -1, at, outcome == refused || outcome == unfinished);
+  if (!client.is_paused) count(closed, -1, at, outcome);
   findings_.last_activity = at;
   if (!closed.is_granted) return sink_({id, closed.lock, closed.start, at, outcome, closed.was_queued});
   LockState& lock = state_of(closed.lock);
@@ -85,6 +90,7 @@ void AcquireLog::finish(TrueTime end) {
       close(ProcessId(id), 0, end, AcquireRecord::End::unfinished);
     }
   findings_.is_outage_unfinished = findings_.longest_outage > finished;
+  findings_.ends_in_unusual_outage = findings_.longest_outage > 2 * finished + end.since_zero() / 100;
 }
 
 void AcquireLog::forget_overlaps() {

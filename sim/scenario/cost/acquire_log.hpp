@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include "sim/trace/fact.hpp"
@@ -21,8 +22,9 @@ struct AcquireRecord {
 /// What is known only of a lock as a whole.
 struct LockFindings {
   Duration longest_outage{0};
-  bool is_outage_unfinished = false;  ///< the longest one lasts to the end of the run
-  TrueTime last_activity{};           ///< the last end of an acquire or of a critical section
+  bool is_outage_unfinished = false;    ///< the longest one lasts to the end of the run
+  bool ends_in_unusual_outage = false;  ///< and is far longer than those that ended
+  TrueTime last_activity{};             ///< the last end of an acquire or of a critical section
   bool is_active_at_end = false;
   std::uint64_t overlaps = 0;  ///< grants to a client while too many others were in the critical section
   TrueTime first_overlap = TrueTime::max();
@@ -71,14 +73,16 @@ class AcquireLog {
   void read_relevant(const Fact& fact);
   void grant(ClientState& client, Call& call, const Fact& fact);
   void close(ProcessId id, std::size_t call, TrueTime at, AcquireRecord::End outcome);
-  /// Counts the call among those that wait or work, or no longer. `has_failed`: it gives up waiting.
-  void count(const Call& call, std::int32_t change, TrueTime at, bool has_failed = false);
+  /// Counts the call among those that wait or work, or no longer. `end`: why it gives up waiting.
+  void count(const Call& call, std::int32_t change, TrueTime at, std::optional<AcquireRecord::End> end = std::nullopt);
+  void count_in(LockState& lock, const Call& call, std::int32_t change, TrueTime at, bool has_failed);
   LockState& state_of(Resource lock);
 
   TrueTime warm_up_;
   Sink sink_;
   std::vector<ClientState> clients_;  // by process
   std::vector<LockState> locks_;      // by resource
+  LockState all_locks_;  // as one, since each of many locks is wanted too seldom to show an outage of the service
   LockFindings findings_;
 };
 

@@ -33,7 +33,8 @@ void Load::add(const Costs& costs, const Run& run, const Scenario& scenario) {
          .active_ms = has_ended ? static_cast<std::uint64_t>(active / 1ms) : 0,
          .late_overlaps = run.late_overlaps() > 0 ? 1U : 0U,
          .waiting_at_quarter = is_open ? costs.waiting_at_quarter : costs.waiting_at_end,
-         .squared_growth = is_open ? (longer - shorter) * (longer - shorter) : 0});
+         .squared_growth = is_open ? (longer - shorter) * (longer - shorter) : 0,
+         .ended_in_outage = costs.locks.ends_in_unusual_outage ? 1U : 0U});
 }
 
 bool Load::is_overloaded() const {
@@ -59,6 +60,7 @@ void Load::merge(const Load& other) {
   late_overlaps += other.late_overlaps;
   waiting_at_quarter += other.waiting_at_quarter;
   squared_growth += other.squared_growth;
+  ended_in_outage += other.ended_in_outage;
 }
 
 }  // namespace lockstep::cost

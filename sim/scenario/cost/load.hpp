@@ -14,6 +14,7 @@ struct Load {
   std::uint64_t late_overlaps = 0;  ///< runs with two holders after the end of the trace
   /// Of arrivals: the queue after a quarter of the run, and the square of its change from then to the end.
   std::uint64_t waiting_at_quarter = 0, squared_growth = 0;
+  std::uint64_t ended_in_outage = 0;  ///< runs
 
   /// In most runs by themselves, or on average and by more than chance.
   bool is_overloaded() const;

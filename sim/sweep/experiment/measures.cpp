@@ -41,7 +41,7 @@ Measure measure_of_series(const FigureSpec& figure, const FigureNeeds& needs) {
             0,
             figure.shown,
             "distribution of waits",
-            "share of acquires that waited no longer",
+            "share of waits that were no longer, without refusals",
             MetricUnit::share,
             figure.form};
   if (figure.form == Form::grants_per_client)

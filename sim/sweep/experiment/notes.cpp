@@ -6,7 +6,9 @@
 #include <map>
 #include <set>
 
+#include "sim/analysis/programs.hpp"
 #include "sim/scenario/format/settings.hpp"
+#include "sim/scenario/format/workload.hpp"
 #include "sim/scenario/variant.hpp"
 #include "sim/sweep/engine/answer.hpp"
 #include "sim/sweep/engine/assumptions.hpp"
@@ -80,6 +82,23 @@ std::string words_about_refusals(const SweepReport& report) {
 bool has_fault_at_fixed_time(const Scenario& scenario) {
   return std::any_of(scenario.faults.begin(), scenario.faults.end(),
                      [](const FaultSpec& fault) { return fault.at && fault.at->is_constant(); });
+}
+
+/// What in the scenario decides a cost, although its author is unlikely to have meant that.
+void add_doubts_about_cost(const CostMetric& metric, const Pooled& found, const Scenario& scenario, std::size_t point,
+                           Remarks& remarks) {
+  const bool is_fairness = metric.kind == CostMetric::Kind::fairness;
+  const bool is_tail = metric.kind == CostMetric::Kind::wait_percentile && metric.rank > CostMetric::all / 2;
+  if (is_fairness && has_endless_arrivals(scenario))
+    remarks.add("fairness leaves out the arrivals, and compares only the other clients.", point);
+  if ((is_fairness || is_tail) && scenario.network.one_way_delay.is_constant() && !scenario.shuffle_ties &&
+      scenario.clients.size() > 1 && analysis::has_endless_work(scenario))
+    remarks.add("the network's delay is constant, so the same client may win every race for the lock.", point);
+  // A queue starts empty, and its longest waits come in rare bursts.
+  constexpr double waits_in_run_min = 100;
+  if (metric.is_wait() && metric.rank < CostMetric::all && has_endless_arrivals(scenario) && scenario.faults.empty() &&
+      found.value * waits_in_run_min > static_cast<double>((scenario.duration - scenario.warm_up).count()))
+    remarks.add("a run is under 100 times as long as the wait shown, so a steady state may have longer waits.", point);
 }
 
 void add_hidden_violations(const SweepReport& report, std::span<const Measure> measures,
@@ -162,6 +181,8 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
         remarks.add(measure.title + " leaves out the runs in which it has no value.", i);
       if (is_wait && figures.costs.questions.empty() && figures.unserved > 0)
         remarks.add("latency leaves out the acquires that never succeeded.", i);
+      if (const std::optional<CostMetric> cost = cost_metric(measure.name); cost && report.settings_are_known)
+        add_doubts_about_cost(*cost, *number.pooled, report.points[i].scenario, i, remarks);
       has_lower_bound |= number.pooled->is_lower_bound;
     }
   // Even if it is intended, the reader has to know which figures depend on the length of the runs.
@@ -177,7 +198,7 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
       std::none_of(measures.begin(), measures.end(), [](const Measure& one) { return one.is_check; });
   for (std::size_t i = 0; i < report.points.size() && shows_costs_alone; ++i)
     if (report.figures[i].checks[static_cast<std::size_t>(Check::mutual_exclusion)].runs > 0)
-      remarks.add("some runs have two holders.", i);
+      remarks.add("two holders occur.", i);
   remarks.append_to(warnings);
   if (has_lower_bound)
     warnings.emplace_back(

@@ -137,7 +137,8 @@ std::string answer_about(const SweepReport& report, const Measure& measure) {
   std::stable_sort(cells.begin(), cells.end(),
                    [&](const auto& a, const auto& b) { return estimate(a).value < estimate(b).value; });
   std::string text;
-  if (!cells.empty() && !measure.is_check && !report.points.front().questions[measure.index].bound) {
+  const bool has_lead = !cells.empty() && !measure.is_check && !report.points.front().questions[measure.index].bound;
+  if (has_lead) {
     text = lead_words(report, measure, with_value);
   } else if (!cells.empty()) {
     // The lowest group has no violation, or ends at a gap between intervals: chance could explain any other split.
@@ -167,7 +168,7 @@ std::string answer_about(const SweepReport& report, const Measure& measure) {
   Points refusing;
   for (std::size_t point = 0; point < report.points.size() && counts_only_grants(measure.name); ++point)
     if (100 * report.figures[point].refusals > report.figures[point].acquisitions) refusing.push_back(point);
-  if (!refusing.empty()) {
+  if (!refusing.empty() && !has_lead) {
     text += ". That leaves out acquires that were refused";
     if (refusing.size() < report.points.size()) text += ' ' + where(report, refusing);
   }
