@@ -1,12 +1,12 @@
-# All that ./lockstep needs to run, view and test, from conda-forge: for Linux without apt or without root.
+# All that ./lockstep needs to run, view and test, from conda-forge: for macOS, and for Linux without apt or root.
 # See docs/installing.md.
 name: lockstep
 channels:
   - conda-forge
   - nodefaults
 dependencies:
-  - gxx
-  - binutils
+  - c-compiler
+  - cxx-compiler
   - cmake
   - ninja
   - pkg-config
@@ -19,15 +19,12 @@ dependencies:
   # The viewer
   - imgui
   - glfw
-  - libgl-devel
+  - epoxy>=1.5.10 # brings OpenGL's headers on Linux; this file cannot name packages that macOS lacks
   - mesalib
   - font-ttf-dejavu
   - font-ttf-roboto
   # The tests
   - catch2
   - greenlet
-  - libegl-devel
   - pytest
   - redis-py
-  - xdotool
-  - xorg-xvfb-server

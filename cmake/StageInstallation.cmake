@@ -7,7 +7,7 @@ function(lockstep_adapt_page page)
   file(READ "${STAGING}/data/${page}" text)
   cmake_path(GET page PARENT_PATH folder)
   if(NOT page MATCHES "^(docs/installing|CONTRIBUTING)\\.md$")  # which are about the clone
-    string(REGEX REPLACE "\\./lockstep (test|web)" "././lockstep \\1" text "${text}")  # only the script has these
+    string(REGEX REPLACE "\\./lockstep (test|web|windows)" "././lockstep \\1" text "${text}")  # only the script has these
     string(REGEX REPLACE "\\./lockstep ([a-z-])" "lockstep \\1" text "${text}")
   endif()
   set(adapted "")
@@ -40,6 +40,9 @@ foreach(page IN LISTS pages)
   lockstep_adapt_page("${page}")
 endforeach()
 
+if(NOT PROGRAM)
+  return()  # it is for another system
+endif()
 foreach(what bash zsh man)
   execute_process(COMMAND "${PROGRAM}" generate ${what} OUTPUT_FILE "${STAGING}/${what}" COMMAND_ERROR_IS_FATAL ANY)
 endforeach()

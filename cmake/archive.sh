@@ -22,15 +22,9 @@ for program in "$prefix"/bin/*; do
     cp -L "/usr/share/doc/$package/copyright" "$prefix/share/doc/lockstep/licences/$package"
   done
 done
-# Libraries of headers are compiled in. Debian keeps the text of common licences apart.
 licences=$prefix/share/doc/lockstep/licences
-for header in boost/version.hpp nlohmann/json.hpp CLI/CLI.hpp; do
-  package=$(dpkg -S "/usr/include/$header" | sed 's/:.*//; q')
-  [ -z "$package" ] || cp -L "/usr/share/doc/$package/copyright" "$licences/$package"
-done
-for text in /usr/share/common-licenses/*; do
-  if grep -qwF "${text##*/}" "$licences"/[[:lower:]]*; then cp -L "$text" "$licences"; fi
-done
+"$(dirname "$0")/notices.sh" "$licences"
+[ ! -e "$prefix/bin/lockstep-viz" ] || "$(dirname "$0")/viewer-files.sh" "$prefix/share/lockstep/fonts" "$licences"
 # shellcheck disable=SC2016 # the loader expands it
 patchelf --set-rpath '$ORIGIN/../lib/bundled' "$prefix"/bin/*
 # shellcheck disable=SC2016

@@ -1,12 +1,13 @@
 #!/bin/sh
-# Usage: web/fetch-sources.sh FOLDER
+# Usage: cmake/fetch-sources.sh FOLDER [glfw3] [libzip]
 #
 # Unpacks Debian's source packages of the libraries that are not header-only into FOLDER/NAME, since their binary
-# packages cannot be linked into WebAssembly. It uses the system's apt mirrors with lists of its own, and needs no root.
+# packages are for this system alone. It uses the system's apt mirrors with lists of its own, and needs no root.
 set -eu
 mkdir -p "$1"
 cd "$1"
-packages='imgui lua5.1 fmtlib libcsv zlib'
+shift
+packages="imgui lua5.1 fmtlib libcsv zlib $*"
 
 missing=
 for package in $packages; do [ -d "$package" ] || missing="$missing $package"; done
@@ -36,6 +37,8 @@ for package in $missing; do
     fmtlib) binary=libfmt-dev ;;
     libcsv) binary=libcsv-dev ;;
     zlib) binary=zlib1g-dev ;;
+    glfw3) binary=libglfw3-dev ;;
+    libzip) binary=libzip-dev ;;
   esac
   fetched=
   for version in "$(dpkg-query -W -f='${source:Version}' "$binary")" \

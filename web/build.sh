@@ -47,13 +47,13 @@ if ! emcc -dumpversion 2>/dev/null | grep -q '^[4-9]\.'; then
   export PATH="$toolchain/emscripten/bin:$PATH" EM_BINARYEN_ROOT="$toolchain/binaryen"
 fi
 
-"$root/web/fetch-sources.sh" "$work/sources" || stop "could not fetch the libraries' Debian source packages"
+"$root/cmake/fetch-sources.sh" "$work/sources" || stop "could not fetch the libraries' Debian source packages"
 
 say "compiling for WebAssembly; the first time takes several minutes"
 if command -v ccache >/dev/null; then export EM_COMPILER_WRAPPER=ccache CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros; fi
 [ -f "$work/cmake/build.ninja" ] ||
   emcmake cmake -S "$root" -B "$work/cmake" -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_UNITY_BUILD=ON \
-    -DLOCKSTEP_TESTS=OFF -DLOCKSTEP_MPI=OFF -DLOCKSTEP_WEB_SOURCES="$work/sources" >&2 || stop "cmake failed"
+    -DLOCKSTEP_TESTS=OFF -DLOCKSTEP_MPI=OFF -DLOCKSTEP_CROSS_SOURCES="$work/sources" >&2 || stop "cmake failed"
 cmake --build "$work/cmake" --target lockstep-web >&2 || stop "the build failed"
 
 mkdir -p "$site"
@@ -62,9 +62,11 @@ cp "$root"/web/site/*.html "$root"/web/site/*.css "$root"/web/site/*.js "$site"
 (cd /usr/share/javascript/codemirror && cat lib/codemirror.js mode/lua/lua.js addon/edit/matchbrackets.js) >"$site/codemirror.js"
 cp /usr/share/javascript/codemirror/lib/codemirror.css "$site"
 node "$root/web/course-pages.js" "$lockstep" "$site" "$@"
-for package in libimgui-dev libstb-dev liblua5.1-0-dev libcsv-dev zlib1g-dev libfmt-dev nlohmann-json3-dev \
-  libjs-codemirror fonts-inter fonts-jetbrains-mono fonts-dejavu-core; do
-  printf '======== %s\n\n' "$package"
-  cat "/usr/share/doc/$package/copyright" 2>/dev/null || echo "See Debian's package of this name."
-done >"$site/licences.txt"
+mkdir -p "$site/licences"
+emscripten=$(em-config EMSCRIPTEN_ROOT)
+cat "$emscripten/LICENSE" "$emscripten/system/lib/libc/musl/COPYRIGHT" "$emscripten/system/lib/libcxx/LICENSE.TXT" >"$site/licences/emscripten"
+"$root/cmake/notices.sh" "$site/licences" libimgui-dev libstb-dev liblua5.1-0-dev libcsv-dev zlib1g-dev libfmt-dev \
+  libjs-codemirror fonts-inter fonts-jetbrains-mono fonts-dejavu-core
+tar -C "$work/sources" -czf "$site/licences/libcsv-source.tar.gz" libcsv
+(cd "$site" && cat "$root/cmake/notices.txt" && ls licences/*) >"$site/licences.txt"
 echo "The site is in $site. To try it: python3 -m http.server --bind 127.0.0.1 --directory $site"

@@ -22,7 +22,8 @@ archive=$("$root/cmake/archive.sh" "$build" .)
 adapter=$(npm pack --silent "$root/adapters/node")
 tar -xzf "$adapter"
 mkdir package/program finished
-tar -xzf "$archive" -C package/program --strip-components 1 --exclude '*/bin/lockstep-viz' --exclude '*/lockstep/manual'
+tar -xzf "$archive" -C package/program --strip-components 1 --exclude '*/bin/lockstep-viz' --exclude '*/lockstep/manual' \
+  --exclude '*/lockstep/fonts' --exclude '*/share/applications' --exclude '*/share/icons'
 cpu=$(node -p process.arch)
 (cd package && npm pkg set 'os[]=linux' "cpu[]=$cpu" 'libc[]=glibc' 'files[]=program')
 # npm pack would leave out the examples' .npmrc.

@@ -1,6 +1,9 @@
 # The same digests from every compiler and optimisation level: one small program, built several times.
 add_executable(digests digests.cpp)
 target_link_libraries(digests PRIVATE lockstep_scenario)
+if(CMAKE_CROSSCOMPILING)
+  return()
+endif()
 
 # compilers_test.sh runs these under the sanitizers.
 add_executable(freed-frame EXCLUDE_FROM_ALL freed_frame.cpp)
@@ -38,3 +41,8 @@ if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR NOT CMAKE_BUILD_TYPE STREQUAL "Re
 endif()
 compilers_test("random input to the viewer under the sanitizers" "slow;exhaustive" clang++ -O0 viewer)
 compilers_test("many random faults under the sanitizers" "slow;exhaustive" clang++ -O0 faults)
+
+set(name "determinism: the same digests on aarch64, under qemu-user")
+add_test(NAME ${name} COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/aarch64_test.sh $<TARGET_FILE:digests> ${PROJECT_SOURCE_DIR})
+set_tests_properties(${name} PROPERTIES LABELS "long;slow;exhaustive" TIMEOUT 4000 COST 1000 SKIP_RETURN_CODE 77
+                     ENVIRONMENT "LOCKSTEP_CMAKE=${CMAKE_COMMAND}")
