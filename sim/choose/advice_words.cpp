@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "sim/choose/caveats.hpp"
@@ -301,9 +302,28 @@ std::string model_words(const Option& option) {
   return assumed.empty() ? "" : fmt::format("This assumes {}.", assumed);
 }
 
+/// The jobs of a month during which a majority of independent nodes restart without their keys. A trial has one crash.
+double jobs_with_lost_majority(const JobSystem& system, const Option& option) {
+  const int nodes = independent_nodes(option.setup->servers);
+  if (nodes == 0 || option.durable || system.crashes == never_happens || system.shape == Workload::leader) return 0;
+  const double restarts = -std::expm1(-ratio(system.takes.expected(), system.crashes));
+  double share = 0, ways = 1;
+  for (int kept = 0; 2 * kept < nodes; ++kept) {
+    share += ways * std::pow(restarts, nodes - kept) * std::pow(1 - restarts, kept);
+    ways = ways * (nodes - kept) / (kept + 1);
+  }
+  return share * system.jobs_a_month();
+}
+
 std::string target_words(const JobSystem& system, const Findings& found) {
   const bool misses = found.doubled.value > system.target();
   if (system.tolerates_none() || (!misses && !meets_target(system, found))) return "";  // the objection follows
+  if (const double more = jobs_with_lost_majority(system, found.option);
+      !misses && found.doubled.value + more > system.target())
+    return fmt::format(
+        "It may still miss the target of {} a month: most nodes restart during about {} jobs a month, which is not "
+        "simulated. Use persistence with fsync, or delay restarts by the TTL.",
+        count_words(system.target()), count_words(more));
   return fmt::format("That {} the target of {} a month.", misses ? "misses" : "meets", count_words(system.target()));
 }
 

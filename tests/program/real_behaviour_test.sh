@@ -114,6 +114,10 @@ FILE
 fails power.json
 passes power.json --with '/algorithm/waitaof={}'
 passes power.json --with '/algorithm={"lua": "waitaof.lua", "ttl": "10s"}'
+# After a timeout, WAITAOF goes to a new connection, which has written nothing. After a restart, the option is refused.
+sed 's/node_timeout = 3000/node_timeout = 100; redis.call("WAITAOF", 1, 0, 2000); &/' waitaof.lua >retried.lua
+fails power.json --with '/algorithm={"lua": "retried.lua", "ttl": "10s"}'
+passes power.json --with '/algorithm/waitaof={}; /network/one_way_delay=5ms; /faults=[{"at": "306ms", "power_loss": "n1", "for": "1ms"}]'
 status 2 "$lockstep" run power.json --with '/algorithm={"lua": "waitaof.lua", "waitaof": {}}'
 { echo 'key_prefix = "lock:"' && sed 's/"SET", name/"SET", key_prefix .. name/; s/1, lease.name/1, key_prefix .. lease.name/; s/{ token/{ name = name, token/' waitaof.lua; } >prefix.lua
 fails power.json --with '/algorithm={"lua": "prefix.lua", "ttl": "10s"}' --with "$(with_fault '{"at": "2s", "delete_key": "job"}')"
@@ -162,3 +166,5 @@ says text "laravel"
 says text "TTL 60 s"
 chosen --settings 'redisTemplate.opsForValue().setIfAbsent(key, uuid, 5, TimeUnit.SECONDS)'
 says text "TTL 5 s"
+chosen --lock redlock --servers 3 --ttl 5min --takes 60s --crashes 1/min --downtime 1s
+says text "most nodes restart during"

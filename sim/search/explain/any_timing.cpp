@@ -150,9 +150,29 @@ TimingSearch::Found TimingSearch::search(const Scenario& drawn, const CheckSet& 
       if (aims) all.push_back(std::move(*item));
     }
   }
+  if (&drawn != &scenario_ && checks.none() && !is_decided) shift_link_faults(drawn, found);
   found.scope.faults = explore::menu_text(all);
   runs_ += found.scope.runs;
   return found;
+}
+
+/// The search begins a fault at an event of a client. One between servers may have to begin long before any.
+void TimingSearch::shift_link_faults(const Scenario& scenario, Found& found) {
+  explore::Draws draws(scenario.seed);
+  for (const std::size_t i : needed_) {
+    const FaultSpec& given = scenario.faults.at(i);
+    if (given.groups.empty() || !given.at || !given.lasts || shrinking::is_random(given)) continue;
+    for (std::uint64_t count = 0; count < runs_max_ / 10 && !lab_.should_stop(); ++count, ++found.scope.runs) {
+      Scenario shifted = scenario;
+      shifted.faults[i].at = Distribution::constant(
+          draws.up_to(std::min(given.at->base() + given.lasts->base(), scenario.duration - 1ms)));
+      shifted.faults[i].lasts = Distribution::constant(std::max<Duration>(draws.up_to(given.lasts->base()), 1ms));
+      const std::optional<Run> done = lab_.try_run(shifted);
+      if (!done) continue;
+      for (Failure& failure : failures_in(*done))
+        if (still_fails(failure, shifted)) return void(found.failures.emplace_back(std::move(failure), shifted));
+    }
+  }
 }
 
 bool TimingSearch::is_same(const Failure& found) const {

@@ -53,6 +53,7 @@ class TimingSearch {
   /// Of a search without a remedy.
   const std::vector<Failure>& unchanged_failures();
   std::size_t faults_needed_for(Mechanism cause, const Scenario& scenario);
+  void shift_link_faults(const Scenario& scenario, Found& found);
   bool is_same(const Failure& found) const;
   bool still_fails(const Failure& found, const Scenario& scenario) const;
   std::optional<Scenario> failing_variant(const Json& json, const std::vector<Change>& changes);

@@ -124,6 +124,8 @@ class FailureExplainer {
     const std::string which = has_twin ? fmt::format(" (fault {})", index + 1) : "";
     if (fault.kind == FaultKind::drift)
       find_threshold({pointer + "/ppm", owner_words(fault) + "clock drift" + which, Quantity::drift, fault.ppm, {0}});
+    if (fault.kind == FaultKind::slew_clock)
+      find_threshold({pointer + "/ppm", owner_words(fault) + "slew rate" + which, Quantity::drift, fault.ppm, {1}});
     if (fault.factor != 1)
       find_threshold(
           {pointer + "/times", owner_words(fault) + "slowdown" + which, Quantity::factor, fault.factor * 1000, {1000}});

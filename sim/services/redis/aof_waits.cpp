@@ -22,6 +22,8 @@ Reply AofWaits::reply_to(const Demand& demand) const {
 
 Reply AofWaits::wait(Server& server, const Request& request, ProcessId client, MessageId message) {
   server_ = &server;
+  // It follows a write on the same connection, which a restart has reset.
+  if (client.value >= is_connected_.size() || !is_connected_[client.value]) return {.outcome = Outcome::no};
   const Demand demand{request.version != 0, static_cast<std::int64_t>(request.token), data_->writes(),
                       replication_ == nullptr ? 0 : replication_->written_by(client)};
   const Duration timeout = std::chrono::milliseconds(request.argument);

@@ -42,8 +42,16 @@ class AofWaits {
   Reply wait(Server& server, const Request& request, ProcessId client, MessageId message);
   /// After an fsync, or a replica's acknowledgement.
   void serve();
+  /// After any other typed request of this client.
+  void note_connection(ProcessId client) {
+    if (is_connected_.size() <= client.value) is_connected_.resize(client.value + 1);
+    is_connected_[client.value] = true;
+  }
   /// A restart.
-  void forget() { waiting_.clear(); }
+  void forget() {
+    waiting_.clear();
+    is_connected_.clear();
+  }
 
  private:
   struct Waiting {
@@ -59,6 +67,7 @@ class AofWaits {
   Replication* replication_;
   Server* server_ = nullptr;
   std::vector<Waiting> waiting_;
+  std::vector<bool> is_connected_;  // by process
 };
 
 }  // namespace redis

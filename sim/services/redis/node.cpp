@@ -92,6 +92,7 @@ Reply RedisNode::execute_with_care(Request request, ProcessId client, MessageId 
   if (request.operation == redis::op::count_replicas && replication_)
     return {.outcome = Outcome::yes, .value = static_cast<std::int64_t>(replication_->replicas().size())};
   const Reply reply = perform(request, client, message, started);
+  if (aof_waits_) aof_waits_->note_connection(client);
   if (persistence_) persistence_->command_done();
   if (replication_) replication_->command_done(client);
   return reply;

@@ -60,6 +60,7 @@ class Connection {
   int skip_replies = 0;      ///< CLIENT REPLY SKIP: its own and the next one are not sent
   std::string last_command;
   std::int64_t written = 0;   ///< offset in the replication stream after its last command
+  std::uint64_t writes = 0;   ///< Data::writes() after its last write
   bool reads_replica = false; ///< READONLY: a replica in a cluster answers its reads
 
   Protocol protocol = Protocol::resp2;  ///< HELLO

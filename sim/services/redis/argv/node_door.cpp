@@ -39,9 +39,11 @@ redis::RespReply RedisNode::execute(redis::Connection& session, std::span<const 
     return redis::error("LOADING Redis is loading the dataset in memory");
   if (replication_ && replication_->is_shutting_down()) [[unlikely]]
     engine().pause(started.ns() / 1'000'000 + 2 * redis::Replication::shutdown_timeout / 1ms, false);
+  const std::uint64_t writes = data_.writes();
   redis::RespReply reply = engine().execute(session, argv, started);
   if (persistence_) [[unlikely]]
     persistence_->command_done();
+  if (data_.writes() != writes) session.writes = data_.writes();
   if (replication_) [[unlikely]] {
     replication_->command_done(session.process);
     session.written = replication_->offset();

@@ -159,7 +159,7 @@ RespReply waitaof(Call& call) {
         "are not propagated.");
   if (local == 1 && (disk == nullptr || disk->takes_snapshots()))
     return error("ERR WAITAOF cannot be used when numlocal is set but appendonly is disabled.");
-  const AofWaits::Demand demand{local == 1, replicas, call.engine.data().writes(), call.session.written};
+  const AofWaits::Demand demand{local == 1, replicas, call.session.writes, call.session.written};
   if (AofWaits::count(disk, group, demand).meet(demand) || call.session.blocking_denied || call.scripted)
     return call.engine.aof_reply(demand);
   call.engine.block(call.session, {.kind = Wait::For::aof, .until = timeout == 0 ? 0 : call.now() + timeout, .aof = demand});
