@@ -31,7 +31,8 @@ lockstep_library(services OPTIMISE -O1 PARTS lua services/redis/argv services/re
 
 add_subdirectory(../algorithms ${PROJECT_BINARY_DIR}/algorithms)
 
-lockstep_library(format OPTIMISE -Og PARTS scenario/format input measurements LINKS lockstep_algorithms Libcsv::Libcsv)
+lockstep_library(format OPTIMISE -Og PARTS scenario/format input measurements HOT -O2 scenario/format/cost_metrics.cpp
+                 LINKS lockstep_algorithms Libcsv::Libcsv)
 lockstep_library(scenario OPTIMISE -O2 PARTS scenario scenario/cost LINKS lockstep_format Threads::Threads)
 target_compile_definitions(lockstep_scenario PRIVATE LOCKSTEP_INSTALLED_CATALOGUE="${installed_catalogue}")
 

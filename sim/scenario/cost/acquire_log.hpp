@@ -1,6 +1,7 @@
 // Reads a run's facts once, in order, and gives one record for each acquire. It keeps only what is under way.
 #pragma once
 
+#include <array>
 #include <functional>
 #include <optional>
 #include <vector>
@@ -38,9 +39,15 @@ class AcquireLog {
   AcquireLog(TrueTime warm_up, Sink sink) : warm_up_(warm_up), sink_(std::move(sink)) {}
 
   void read(const Fact& fact) {
-    using enum FactKind;
-    if ((fact.kind >= acquire_started && fact.kind <= release_started) ||
-        (fact.kind >= stopped && fact.kind <= crashed))
+    static constexpr auto is_relevant = [] {
+      using enum FactKind;
+      std::array<bool, 256> kinds{};
+      for (const FactKind kind :
+           {acquire_started, granted, refused, release_started, lease_abandoned, stopped, suspended, resumed, crashed})
+        kinds[static_cast<std::uint8_t>(kind)] = true;
+      return kinds;
+    }();
+    if (is_relevant[static_cast<std::uint8_t>(fact.kind)]) [[unlikely]]
       read_relevant(fact);
   }
   /// Gives the records of the acquires that are still waiting.
