@@ -18,7 +18,7 @@ enum_with() {
 
 {
   "$lockstep" --help | sed -n '/^Subcommands/,/^$/s/^  \([a-z][a-z-]*\) .*/\1/p' | covers reference/command-line.md 10
-  "$lockstep" run overrun --json | sed -E 's/"[a-z_]*":\{("status")/\1/g; s/("(numbers|violations)":)\{[^}]*\}/\1/g' | keys | covers reference/command-line.md 30
+  "$lockstep" run overrun --json | sed -E 's/"[a-z_]*":\{("status")/\1/g; s/("(numbers|violations)":)\{[^}]*\}/\1/g' | keys | covers reference/output.md 30
   "$lockstep" export fencing --format jsonl | keys | covers reference/trace-format.md 25
   enum_with message_sent | covers reference/trace-format.md 80
   "$lockstep" schema | tr -d ' \n' | grep -o '"const":"setnx",[^]]*' | grep -o '"const":"[^"]*' | cut -d '"' -f 4 |

@@ -65,7 +65,7 @@ TEST_CASE("a release that hangs before its first request is not blamed on an ear
 }
 
 TEST_CASE("the manual describes each excuse", "[excuses]") {
-  const std::string page = text_of_lock("docs/explanation/contract.md");
+  const std::string page = text_of_lock("docs/reference/excuses.md");
   for (const std::string_view name : analysis::excuse_names)
     CHECK_THAT(page, Catch::Matchers::ContainsSubstring("| `" + std::string(name) + "` |"));
 }
