@@ -1,6 +1,6 @@
-# Tests every push and pull request, and exhaustively once a week or on request. Builds the archive of the programs, the
-# wheel and the npm package. When main has passed, publishes the site that was tested; in the repository's settings,
-# Pages must use GitHub Actions.
+# Tests every push and pull request, and exhaustively once a week or on request. Builds the downloads, and attaches
+# them to a release for a tag such as v0.8.0. When main has passed, publishes the site that was tested; in the repository's
+# settings, Pages must use GitHub Actions.
 name: Test and publish
 
 on:
@@ -58,6 +58,11 @@ jobs:
         if: github.ref == 'refs/heads/main'
         with:
           path: build/web/site
+      - run: tar -C build/web -czf "lockstep-$(./lockstep --version | cut -d ' ' -f 2)-site.tar.gz" site
+      - uses: actions/upload-artifact@v4
+        with:
+          name: lockstep-site
+          path: lockstep-*-site.tar.gz
 
   # The README's commands as an ordinary user.
   systems:
@@ -96,6 +101,38 @@ jobs:
           pattern: digests-*
       - run: diff --from-file digests-*/digests.txt
 
+  # No other job needs this one, and its failure does not fail the workflow.
+  macos:
+    needs: systems
+    runs-on: macos-latest
+    continue-on-error: true
+    timeout-minutes: 60
+    defaults:
+      run:
+        shell: bash -elo pipefail {0}
+    steps:
+      - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          environment-file: environment.yml
+      - uses: actions/download-artifact@v4
+        with:
+          name: digests-debian
+      - run: ./lockstep run --json | grep -o '"digest":"[^"]*"' | diff - digests.txt
+      - run: ./lockstep view fencing --screenshot fencing.png
+
+  windows-zip:
+    runs-on: ubuntu-latest
+    container: debian:12
+    steps:
+      - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v6
+      - run: ./lockstep windows zip
+      - uses: actions/upload-artifact@v4
+        with:
+          name: lockstep-windows
+          path: zip
+
   # On the oldest release that it is for, and without MPI, which has to be that of the user's cluster.
   archive:
     runs-on: ubuntu-latest
@@ -108,7 +145,7 @@ jobs:
           path: /var/cache/ccache
           key: archive-${{ github.sha }}
           restore-keys: archive-
-      - run: ./lockstep generate man >/dev/null # builds the program alone
+      - run: ./lockstep --optimised generate man >/dev/null # builds the program alone
       - run: cmake/packages/pack.sh archive build/release
       - run: ./lockstep export overrun --out overrun.png # adds the viewer
       - run: cmake/archive.sh build/release archive
@@ -123,15 +160,40 @@ jobs:
     strategy:
       matrix:
         image: ["debian:12", "debian:13"]
-    container: ${{ matrix.image }}
+    container:
+      image: ${{ matrix.image }}
+      options: --init
     steps:
+      - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v6
+        with:
+          path: source
       - uses: actions/download-artifact@v4
         with:
           name: lockstep
-      - run: tar -xzf lockstep-*.tar.gz && lockstep-*/bin/lockstep run
+      - run: source/.ci/fresh-system here --archive="$(realpath lockstep-*.tar.gz)"
       - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates npm python3-venv
       - run: python3 -m venv venv && venv/bin/pip install ./*.whl && venv/bin/lockstep run
       - run: npm install ./*.tgz && npx --no lockstep run
+
+  release:
+    needs: [test, archive-runs, windows-zip]
+    if: github.event_name == 'push' && startsWith(github.ref, 'refs/tags/v')
+    runs-on: ubuntu-latest
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: lockstep*
+          merge-multiple: true
+      - name: The tag is the program's version
+        run: test -f "lockstep-${GITHUB_REF_NAME#v}-x86_64.tar.gz"
+      - run: sha256sum lockstep* >SHA256SUMS
+      - run: gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See docs/installing.md and docs/upgrading.md." lockstep* SHA256SUMS
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
 
   deploy:
     needs: test
