@@ -1,5 +1,5 @@
 # With LOCKSTEP_QUICK_BUILD, these units have -O1 and all others -Og. They take most of the time of a sweep.
-set(lockstep_quick_units core scenario analysis_hot)
+set(lockstep_quick_units core scenario)
 
 # lockstep_sources(VARIABLE folder-or-file...): every .cpp in these folders, but no program (*_main.cpp).
 function(lockstep_sources variable)
@@ -36,7 +36,7 @@ function(lockstep_library name)
   add_library(lockstep_${name} STATIC ${sources})
   lockstep_unit(${name} "${LIBRARY_OPTIMISE}" ${LIBRARY_LINKS})
   set_property(GLOBAL APPEND PROPERTY LOCKSTEP_OWN_LIBRARIES ${name})
-  if(hot AND CMAKE_BUILD_TYPE STREQUAL "Release" AND (NOT LOCKSTEP_QUICK_BUILD OR ${name}_hot IN_LIST lockstep_quick_units))
+  if(hot AND CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT LOCKSTEP_QUICK_BUILD)
     add_library(lockstep_${name}_hot OBJECT ${hot})
     lockstep_unit(${name}_hot ${hot_level} ${LIBRARY_LINKS})
     set(hot $<TARGET_OBJECTS:lockstep_${name}_hot>)

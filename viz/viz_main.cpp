@@ -136,7 +136,7 @@ int run_viewer(Options& options, const char* called_as) {
     if (!read_real_run(options.real, shot)) return 2;
   }
   shot.catalogue = lockstep::catalogue_folder(lockstep::folder_of_this_program(called_as));
-  if (shot.course.empty()) shot.course = (std::filesystem::path(shot.catalogue) / "../courses/locks").lexically_normal();
+  if (shot.course.empty()) shot.course = (std::filesystem::path(shot.catalogue) / "../courses/locks").lexically_normal().string();
   if (shot.shows_course)
     if (const std::string problems = lockstep::course::read_course(shot.course).problems; !problems.empty()) {
       std::cerr << problems;

@@ -6,6 +6,7 @@ lockstep_library(platform OPTIMISE -Og PARTS windows EXCEPT windows/runtime.cpp 
 
 # Each program links these, although nothing refers to them.
 add_library(lockstep_runtime OBJECT windows/runtime.cpp windows/lockstep.rc)
+target_link_options(lockstep_runtime INTERFACE LINKER:--wrap=mbrtowc)
 set(icon ${PROJECT_SOURCE_DIR}/viz/window/lockstep.svg)
 add_custom_command(OUTPUT lockstep.ico DEPENDS ${icon}
                    COMMAND rsvg-convert --width 32 --output small.png ${icon}

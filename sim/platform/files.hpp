@@ -8,6 +8,9 @@
 
 namespace lockstep::platform {
 
+/// Each of these separates the folders of a path.
+extern const char* const path_separators;
+
 /// Leaves the old content if it fails, and keeps the file's permissions. Returns the reason of a failure, or "".
 std::string replace_file(const std::string& path, std::string_view bytes);
 

@@ -31,7 +31,7 @@ void show_error(const std::string& text);
 
 /// As one argument in the user's shell: sh, or the Command Prompt.
 std::string shell_word(std::string_view text);
-/// Saves a command that is too long to print, and returns a short one that runs it. Empty: it could not.
+/// What to print for a command that is longer than a line: a script that has it, or else itself. Empty: saving failed.
 std::string save_command(std::string_view command);
 
 /// For drafts and recent files; empty: there is none.

@@ -52,7 +52,7 @@ class ExperimentCommands {
     if (const ReadResult read = read_scenario_json(values, file, directory_of(file)); read.scenario)
       values = to_json(*read.scenario);
     values.erase("expect");  // it is that of the unchanged scenario
-    const std::string path = std::filesystem::path(folder_) / fmt::format("experiment-{}.json", ++saved_);
+    const std::string path = (std::filesystem::path(folder_) / fmt::format("experiment-{}.json", ++saved_)).string();
     if (!problem)
       problem = is_same_file(path, file) ? "--save: this would overwrite the scenario itself"
                                          : write_file(path, file_text(values));

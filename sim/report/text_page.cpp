@@ -58,7 +58,7 @@ void TextPage::command(std::string_view label, std::string_view text, std::strin
   const std::size_t room = std::max(width_, page_width);
   const std::string saved = columns_of(text) > room && console_.save_command != nullptr ? console_.save_command(text) : "";
   if (!saved.empty()) text = saved;
-  if (columns_of(text) > room)
+  if (saved.empty() && columns_of(text) > room)
     hanging(label, instead);
   else if (2 + columns_of(label) + columns_of(text) <= room)
     line(std::string(label) + plain(text));

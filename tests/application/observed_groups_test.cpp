@@ -27,6 +27,13 @@ struct ObservedGroup {
 
 }  // namespace
 
+TEST_CASE_METHOD(ObservedGroup, "what is not modelled refuses a run, and a script's own error does not") {
+  CHECK_THROWS(server.execute(server.open(), {{"HEXPIRE", "k", "1"}}));
+  CHECK_THROWS(server.execute(server.open(), {{"EVAL", "return redis.call('SET', 'k', 'v', 'IFDEQ', 'd')", "0"}}));
+  CHECK_NOTHROW(
+      server.execute(server.open(), {{"EVAL", "return redis.error_reply('this order is not modelled')", "0"}}));
+}
+
 TEST_CASE_METHOD(ObservedGroup, "each change of a consumer group changes its key's value") {
   for (const char* line : {"XGROUP CREATECONSUMER s g c", "XADD s 1 f v", "XREADGROUP GROUP g c STREAMS s >",
                            "XREADGROUP GROUP g c STREAMS s 0", "XCLAIM s g d 0 1", "XAUTOCLAIM s g c 0 0", "XACK s g 1",

@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "sim/platform/files.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/document/draft.hpp"
@@ -145,9 +146,9 @@ class DraftPanel final : public Panel {
   static void draw_folder(Ui& ui, const std::string& file, float wide) {
     const std::string folder = directory_of(file);
     std::string shown = folder;
-    for (std::size_t slash = folder.find('/', 1);
+    for (std::size_t slash = folder.find_first_of(platform::path_separators, 1);
          slash != std::string::npos && ui.metrics.width(Face::small, shown) > wide - ui.em(1);
-         slash = folder.find('/', slash + 1))
+         slash = folder.find_first_of(platform::path_separators, slash + 1))
       shown = "\u2026" + folder.substr(slash);
     ui.quiet(shown);
   }

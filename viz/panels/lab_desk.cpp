@@ -462,7 +462,7 @@ void LabDesk::open_view(Model& model, const std::string& text) {
     return;
   }
   if (model.document.path.empty()) model.document.name = read.view->name;
-  std::erase_if(model.document.name, [](unsigned char c) { return c == '/' || c < ' '; });  // it becomes part of a file's name
+  std::erase_if(model.document.name, [](unsigned char c) { return c == '/' || c == '\\' || c == ':' || c < ' '; });  // it becomes part of a file's name
   upgrade_names(*read.view, branches_.root());
   const std::optional<Json> edited = patched(branches_.root(), read.view->overrides);
   const std::optional<Json> before = patched(branches_.root(), read.view->before.value_or(Json::array()));

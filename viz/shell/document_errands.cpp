@@ -95,8 +95,8 @@ void Errands::take_answer(const std::string& answer) {
   if (question->go_on) return question->go_on();
   if (answer == "other" && !request.version.is_null()) {
     model.save_ends_document = request.ends_document;
-    return ask_where_to_save(model,
-                             unused_path(std::filesystem::path(request.files.back().path).replace_extension(".json")));
+    return ask_where_to_save(
+        model, unused_path(std::filesystem::path(request.files.back().path).replace_extension(".json").string()));
   }
   request.takes_unused_name = answer == "other";
   if (answer == "keep") {

@@ -82,6 +82,8 @@ int write_safely(const std::string& path, std::string_view bytes) {
 
 }  // namespace
 
+const char* const path_separators = "/";
+
 std::string replace_file(const std::string& path, std::string_view bytes) {
   const int error = write_safely(path, bytes);
   return error == 0 ? "" : std::generic_category().message(error);

@@ -27,6 +27,8 @@ DWORD write_new_file(const std::string& path, std::string_view bytes) {
 
 }  // namespace
 
+const char* const path_separators = "/\\";
+
 std::string replace_file(const std::string& path, std::string_view bytes) {
   const std::string temporary = fmt::format("{}.{}.new", path, GetCurrentProcessId());
   DWORD error = write_new_file(temporary, bytes);

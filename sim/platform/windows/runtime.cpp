@@ -4,8 +4,13 @@
 #include <pthread.h>
 #include <windows.h>
 
+#include <algorithm>
+#include <array>
+#include <bit>
 #include <cstdlib>
+#include <cwchar>
 #include <memory>
+#include <utility>
 #include <vector>
 
 namespace {
@@ -20,6 +25,7 @@ pthread_key_t thread_objects;
 UINT former_code_page = 0;
 
 void destroy_thread_objects(void* list) {
+  if (list == nullptr) return;  // winpthreads calls again for a value that was set to null
   const std::unique_ptr<ThreadObjects> objects(static_cast<ThreadObjects*>(list));
   pthread_setspecific(thread_objects, list);  // a destructor may make another
   while (!objects->empty()) {
@@ -49,4 +55,24 @@ extern "C" int __cxa_thread_atexit(void (*destroy)(void*), void* object, void* /
   if (pthread_getspecific(thread_objects) == nullptr) pthread_setspecific(thread_objects, new ThreadObjects);
   static_cast<ThreadObjects*>(pthread_getspecific(thread_objects))->push_back({destroy, object});
   return 0;
+}
+
+// With g++ 12, std::filesystem::path writes UTF-8, but reads a narrow name through mbrtowc, as Latin-1. The linker
+// sends those calls here. A surrogate pair takes two calls, of which the second consumes the last byte.
+// NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming): the linker's name for it
+extern "C" std::size_t __wrap_mbrtowc(wchar_t* out, const char* text, std::size_t size, std::mbstate_t* /*state*/) {
+  thread_local wchar_t low_surrogate = 0;
+  std::array<wchar_t, 2> wide = {std::exchange(low_surrogate, 0), 0};
+  std::size_t length = 1;
+  if (wide[0] == 0 && text != nullptr) {
+    length = static_cast<std::size_t>(std::clamp(std::countl_one(static_cast<unsigned char>(*text)), 1, 4));
+    const int units = length > size ? 0
+                                    : MultiByteToWideChar(CP_UTF8, MB_ERR_INVALID_CHARS, text, static_cast<int>(length),
+                                                          wide.data(), 2);
+    if (units == 0) wide = {L'\uFFFD', 0};
+    low_surrogate = wide[1];
+    length = units == 0 ? 1 : units == 2 ? 3 : length;
+  }
+  if (out != nullptr) *out = wide[0];
+  return wide[0] == 0 ? 0 : length;
 }

@@ -1,6 +1,5 @@
 #include "sim/platform/system.hpp"
 
-#include <fmt/format.h>
 #include <windows.h>
 
 #include <algorithm>
@@ -8,10 +7,7 @@
 #include <csignal>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <map>
-
-#include "sim/kernel/random.hpp"
 
 namespace lockstep::platform {
 namespace {
@@ -125,23 +121,8 @@ std::string shell_word(std::string_view text) {
   return word;
 }
 
-std::string save_command(std::string_view command) {
-  const std::filesystem::path folder = below_variable(L"TEMP", "lockstep");
-  std::error_code error;
-  if (folder.empty() || (std::filesystem::create_directories(folder, error), error)) return "";
-  const auto in_batch_file = [](std::string_view text) {
-    std::string doubled;
-    for (const char c : text) doubled.append(c == '%' ? 2 : 1, c);
-    return doubled;
-  };
-  const std::string script = fmt::format(
-      "@echo off\r\nsetlocal\r\nchcp 65001 >nul\r\nset \"PATH=%PATH%;{}\"\r\ncd /d \"{}\"\r\nif errorlevel 1 exit /b "
-      "2\r\n{} %*\r\n",
-      in_batch_file(std::filesystem::path(program_path()).parent_path().string()),
-      in_batch_file(std::filesystem::current_path(error).string()), in_batch_file(command));
-  const std::string name = fmt::format("{:010x}.cmd", random::hash(script) >> 24);
-  return std::ofstream(folder / name) << script << std::flush ? fmt::format(R"("%TEMP%\lockstep\{}")", name) : "";
-}
+// A batch file would be read in the code page of the console, which garbles names outside ASCII.
+std::string save_command(std::string_view command) { return std::string(command); }
 
 std::string state_folder() { return below_variable(L"LOCALAPPDATA", "Lockstep"); }
 

@@ -6,6 +6,7 @@
 #include <ostream>
 
 #include "compat/command_line.hpp"
+#include "sim/platform/files.hpp"
 #include "sim/report/table.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/lessons.hpp"
@@ -106,6 +107,9 @@ FoundFiles find_scenarios(const std::vector<std::string>& paths, const std::stri
       found.problems.push_back(not_there(path, program_folder));
     }
   }
+  // Journals store these names, and every system understands slashes.
+  for (std::string& file : found.files)
+    for (const char separator : std::string_view(platform::path_separators)) std::replace(file.begin(), file.end(), separator, '/');
   return found;
 }
 

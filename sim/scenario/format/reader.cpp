@@ -9,6 +9,7 @@
 #include <system_error>
 
 #include "sim/child/lock_command.hpp"
+#include "sim/platform/files.hpp"
 #include "sim/scenario/format/choice_streams.hpp"
 #include "sim/scenario/format/experiment_keys.hpp"
 #include "sim/scenario/format/json_cursor.hpp"
@@ -235,13 +236,13 @@ std::vector<Problem> read_described(const Json& json, const ObjectSettings& sett
 }
 
 std::string directory_of(const std::string& path) {
-  const std::size_t slash = path.rfind('/');
+  const std::size_t slash = path.find_last_of(platform::path_separators);
   if (slash == std::string::npos) return "";
-  return slash == 0 ? "/" : path.substr(0, slash);
+  return path.substr(0, slash == 0 || path[slash - 1] == ':' ? slash + 1 : slash);  // "C:" alone is no root
 }
 
 std::string stem_of(const std::string& path) {
-  const std::size_t slash = path.rfind('/');
+  const std::size_t slash = path.find_last_of(platform::path_separators);
   std::string name = slash == std::string::npos ? path : path.substr(slash + 1);
   const std::size_t dot = name.rfind('.');
   if (dot != std::string::npos && dot > 0) name.resize(dot);

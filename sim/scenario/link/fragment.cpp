@@ -63,9 +63,9 @@ EncodedLink encode_fragment(FragmentKind kind, const Json& json) {
   const std::string text = compact_text(json);
   if (text.size() > limits::scenario_bytes) return {std::nullopt, too_large(kind)};
   const Bytes plain(text.begin(), text.end());
-  uLongf size = compressBound(plain.size());
+  uLongf size = compressBound(static_cast<uLong>(plain.size()));
   Bytes packed(size);
-  if (compress2(packed.data(), &size, plain.data(), plain.size(), Z_BEST_COMPRESSION) != Z_OK)
+  if (compress2(packed.data(), &size, plain.data(), static_cast<uLong>(plain.size()), Z_BEST_COMPRESSION) != Z_OK)
     return {std::nullopt, "not enough memory"};
   packed.resize(size);
   return {prefix_of(kind) + to_base64url(packed), ""};
@@ -83,8 +83,8 @@ DecodedLink decode_fragment(FragmentKind kind, std::string_view text) {
   if (link.size() > link_bytes_max) return {std::nullopt, link_too_long};
   const Bytes packed = from_base64url(link.substr(link_prefix.size()));
   Bytes plain(limits::scenario_bytes + 1);
-  uLongf size = plain.size();
-  const int status = uncompress(plain.data(), &size, packed.data(), packed.size());
+  auto size = static_cast<uLongf>(plain.size());
+  const int status = uncompress(plain.data(), &size, packed.data(), static_cast<uLong>(packed.size()));
   if (size > limits::scenario_bytes) return {std::nullopt, too_large(kind)};
   if (status != Z_OK) return {std::nullopt, "the link is damaged or cut short"};
   plain.resize(size);
