@@ -24,7 +24,7 @@ int become_viewer(const CommandContext& context, std::string_view command, std::
   if (context.program_folder.empty() || !std::filesystem::exists(viewer, error))
     return refuse(console, command, fmt::format("this needs the viewer (lockstep-viz), which is not {}.\n"
                                                 "The archive for Linux and the zip for Windows have it: unpack all of either.\n"
-                                                "In a clone, ./lockstep view builds it.\nWithout it: {}",
+                                                "A clone builds it on first use.\nWithout it: {}",
                                                 is_installed() ? "in this package" : "built", instead));
   arguments.insert(arguments.begin(), viewer.string());
   if (!lock_command().empty()) arguments.push_back("--lock-command=" + lock_command());
