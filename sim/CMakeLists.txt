@@ -105,7 +105,7 @@ endif()
 # --- Advice and teaching ---
 
 lockstep_library(choose OPTIMISE -Og PARTS choose choose/diagnosis choose/form scenario/link LINKS lockstep_search ZLIB::ZLIB)
-lockstep_library(stage OPTIMISE -O1 PARTS report/stage LINKS lockstep_picture)
+lockstep_library(stage OPTIMISE -O2 PARTS report/stage LINKS lockstep_picture)
 lockstep_library(teach OPTIMISE -Og PARTS teach/grade teach/schedule teach/course LINKS lockstep_choose lockstep_stage)
 
 include(LockstepPrograms)

@@ -7,7 +7,7 @@ lockstep_library(viz_lab OPTIMISE -Og PARTS lab editor editor/experiment documen
                  LINKS lockstep_teach lockstep_viz_story)
 
 if(LOCKSTEP_HAS_IMGUI)
-  lockstep_library(viz OPTIMISE -O1 PARTS shell panels schedule experiment headless
+  lockstep_library(viz OPTIMISE -O2 PARTS shell panels schedule experiment headless
                    LINKS lockstep_viz_lab lockstep_teach imgui::imgui)
   if(TARGET stb::image_write)
     target_link_libraries(lockstep_viz PUBLIC stb::image_write)
@@ -26,5 +26,8 @@ if(LOCKSTEP_HAS_IMGUI)
 
   add_executable(lockstep-viz-bench bench/viz_bench_main.cpp)
   target_link_libraries(lockstep-viz-bench PRIVATE lockstep_viz lockstep_other_commands)
+  foreach(program lockstep-viz lockstep-viz-bench)
+    target_link_libraries(${program} PRIVATE $<TARGET_NAME_IF_EXISTS:lockstep_small_blocks>)
+  endforeach()
   lockstep_optimise(-Og lockstep-viz lockstep-viz-bench)
 endif()

@@ -11,7 +11,7 @@
 namespace lockstep::picture {
 namespace {
 
-constexpr std::size_t checkpoint_every = 16, ended_keys_max = 3;
+constexpr std::size_t checkpoint_every = 8, ended_keys_max = 3;
 
 std::optional<Timer> timer_of(const ProcessState& state, const Fact& fact, ClockKind clock, std::int64_t endless) {
   if (fact.value == endless) return std::nullopt;
