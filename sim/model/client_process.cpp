@@ -244,8 +244,11 @@ const Payload& Client::payload(PayloadId id) const { return process_->recorder()
 
 void Client::close_connection(NodeId node) { process_->close_connection(node); }
 
-Work Client::work_for(Duration length) { return Work(process_->strand(), length, &process_->slowness()); }
-Duration Client::stretched(Duration length) const { return process_->stretched(length); }
+Work Client::work_for(Duration length) { return Work(process_->strand(), length, &process_->work_factor()); }
+Duration Client::stretched(Duration length) const {
+  const double factor = process_->work_factor();
+  return factor == 1.0 ? length : Duration(static_cast<std::int64_t>(static_cast<double>(length.count()) * factor));
+}
 
 void Client::serve(AcquisitionId acquisition) { process_->serving_ = acquisition; }
 AcquisitionId Client::serving() const { return process_->serving_; }

@@ -190,6 +190,7 @@ void Network::arrived_too_late(MessageHandle handle) {
   if (message.fate == Fate::closes) return connection_ended(handle);
   if (powerless_.count(receiver(message)) != 0)
     if (auto* server = dynamic_cast<Server*>(hosts_[receiver(message).value].endpoint)) server->reset_streams_at_restart(sender(message));
+  if (message.fate == Fate::too_late) wire_of(message).receiver->reached_closed_socket(handle);
   if (awaits_reboot(message)) return transmission_lost(handle, wire_of(message));
   if (message.fate != Fate::refused || is_down(receiver(message)))
     return is_heard(message) ? died_with_server(handle, Outcome::no) : lose(handle);

@@ -69,6 +69,8 @@ class Endpoint {
   /// A message has arrived; the receiver now owns the handle, and frees it or sends it back as a reply.
   virtual void receive(MessageHandle handle) = 0;
   virtual void connection_failed(MessageHandle handle) = 0;
+  /// The message has reached the machine, but the process that it was for has died.
+  virtual void reached_closed_socket(MessageHandle /*message*/) {}
   /// For servers that asked for it: see Service::client_gone.
   virtual void client_gone(ProcessId /*client*/, MessageId /*next*/, ConnectionEnd) {}
 };
@@ -87,6 +89,7 @@ struct LinkState {
   double factor = 1;           ///< delays times this
   double loss = 0;             ///< added probability of loss
   std::vector<MessageHandle> held;
+  std::size_t held_orphans = 0;  ///< so many at its beginning are orphans, which closing a connection need not visit again
   bool calm() const { return cuts == 0 && stalls == 0 && factor == 1 && loss == 0; }
 };
 
@@ -164,6 +167,8 @@ class Network {
   void drop(ConnectionIndex connection) { close(connection, Closed::dropped); }
   /// As drop(), and until a message gets through, it is retransmitted at the times of a SYN.
   void connect_again(ConnectionIndex connection);
+  /// What its closed sockets still have to send is lost: to `peer`, or else to anybody.
+  void lose_orphans_of(ProcessId process, ProcessId peer = {});
   /// Whether a message of this connection was lost and waits to be retransmitted.
   bool is_retransmitting(ConnectionIndex connection) const {
     const std::unique_ptr<SlowWire>& slow = slow_[std::size_t{connection} * 2];
@@ -303,7 +308,6 @@ class Network {
   void orphan_all(std::size_t index, Closed how);
   void never_sent(MessageHandle orphan);
   void give_up(MessageHandle orphan);
-  void lose_orphans_of(ProcessId process);
   std::vector<MessageHandle> in_use() const;
   void close(ConnectionIndex connection, Closed how);
   void refresh(std::size_t index);

@@ -2,6 +2,7 @@
 #include "sim/model/network.hpp"
 
 #include <algorithm>
+#include <span>
 
 #include "sim/model/broken_connection.hpp"
 
@@ -40,7 +41,9 @@ void Network::orphan_all(std::size_t index, Closed how) {
     if (i > 0 && !unsent) messages_[slow.queue[i - 1]].next = slow.queue[i];
     if (i > 0 && unsent) lose(slow.queue[i]);  // it will not be sent again; the head has a retry to come
   }
-  for (MessageHandle handle : slow.state->held)
+  LinkState& link = *slow.state;
+  while (link.held_orphans < link.held.size() && messages_[link.held[link.held_orphans]].orphan) ++link.held_orphans;
+  for (MessageHandle handle : std::span(link.held).subspan(link.held_orphans))
     if (&wire_of(messages_[handle]) == &wires_[index] && !messages_[handle].orphan)
       orphaned(handle, how == Closed::dropped);
   slow.queue.clear();
@@ -91,13 +94,13 @@ void Network::reset_connections_of(ProcessId process, bool system_lives) {
 }
 
 /// Those of earlier lives too: none is sent again by a machine without power. What a stall holds has left it.
-void Network::lose_orphans_of(ProcessId process) {
+void Network::lose_orphans_of(ProcessId process, ProcessId peer) {
   std::vector<MessageHandle> held;
   for (const auto& [link, state] : states_)
     if (link.first == process) held.insert(held.end(), state.held.begin(), state.held.end());
   for (const MessageHandle handle : in_use()) {
     Message& message = messages_[handle];
-    if (message.orphan && origin(wire_of(message)) == process &&
+    if (message.orphan && origin(wire_of(message)) == process && (!peer || receiver(message) == peer) &&
         std::find(held.begin(), held.end(), handle) == held.end())
       message.unsent = true;
   }

@@ -38,6 +38,7 @@ void Network::unstall(ProcessId from, ProcessId to) {
   changed(from, to);
   std::vector<MessageHandle> released;
   released.swap(link.held);
+  link.held_orphans = 0;
   for (MessageHandle handle : released) {  // in the order in which they were held
     const std::deque<MessageHandle>& queue = slow_of(wire_of(messages_[handle])).queue;
     const bool head = !queue.empty() && queue.front() == handle;

@@ -103,9 +103,14 @@ void Process::go_on() {
   if (strand_.running()) strand_.run_late();
 }
 
+void Process::change_work_factor() {
+  work_factor_ = slowness_ * std::max(1 + static_cast<double>(slew_rate_) / 1e9, 1e-3);
+  Work::change_speed(strand_);
+}
+
 void Process::slow(double factor) {
   slowness_ = factor;
-  Work::change_speed(strand_);
+  change_work_factor();
   record(FactKind::slowed, static_cast<std::int64_t>(factor * 1000.0));
   on_slow();
 }
@@ -138,6 +143,8 @@ void Process::step_wall_clock(Duration by) { restart_lines(by); }
 void Process::slew_wall_clock(RatePpb rate) {
   slew_rate_ = rate;
   restart_lines(Duration(0));
+  change_work_factor();
+  on_slow();
 }
 
 void Process::set_drift(RatePpb rate, bool wall, bool monotonic) {

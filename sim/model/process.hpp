@@ -65,7 +65,9 @@ class Process {
   void resume_wall_clock();
   /// Every local step takes `factor` times as long from now on, also the rest of one that is under way; 1 is normal.
   void slow(double factor);
-  const double& slowness() const { return slowness_; }
+  double slowness() const { return slowness_; }
+  /// The same on its monotonic clock, which a slew speeds up although the processor stays as it is.
+  const double& work_factor() const { return work_factor_; }
   /// The length that a local step of this length takes at the present slowness.
   Duration stretched(Duration length) const {
     if (slowness_ == 1.0) [[likely]] return length;
@@ -102,6 +104,7 @@ class Process {
  private:
   void halt();
   void go_on();
+  void change_work_factor();
   void restart_lines(Duration wall_step);
 
   Recorder* recorder_;
@@ -109,7 +112,7 @@ class Process {
   int stops_ = 0;     // stops and suspensions in force
   int suspends_ = 0;  // suspensions in force
   int wall_halts_ = 0;
-  double slowness_ = 1.0;
+  double slowness_ = 1.0, work_factor_ = 1.0;
   RatePpb wall_rate_, monotonic_rate_, slew_rate_ = 0;
   RatePpb wall_rate_of_start_, monotonic_rate_of_start_;
   std::uint32_t life_ = 0;

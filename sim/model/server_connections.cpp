@@ -50,8 +50,23 @@ void ServerConnections::receive(MessageHandle handle) {
   if (!reconnecting_.empty() && reconnecting_.erase({from, to}) != 0 && is_retransmitting(to, from))
     network_->abandon(connections_.at({to, from}));
   std::unique_ptr<ServerMessage> payload = take(handle);
+  if (payload->shares_connection()) {
+    if (is_retransmitting(to, from))
+      unacknowledged_.emplace(from, to);
+    else
+      unacknowledged_.erase({from, to});
+  }
   if (to.value < receivers_.size() && receivers_[to.value] != nullptr)
     receivers_[to.value]->receive_server_message(from, std::move(payload));
+}
+
+// New data for a closed socket makes Linux reset it, and drop what it had queued. A sender whose earlier data is
+// unacknowledged only retransmits that, which resets nothing. Source: Redis 7.0.15, killed in a one-way partition.
+void ServerConnections::reached_closed_socket(MessageHandle handle) {
+  const Message& message = network_->at(handle);
+  if (handle < payloads_.size() && payloads_[handle] != nullptr && payloads_[handle]->shares_connection() &&
+      !unacknowledged_.contains({network_->sender(message), network_->receiver(message)}))
+    network_->lose_orphans_of(network_->receiver(message), network_->sender(message));
 }
 
 void ServerConnections::connection_failed(MessageHandle handle) { take(handle); }

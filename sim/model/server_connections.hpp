@@ -32,6 +32,7 @@ class ServerConnections : public Endpoint {
 
   void receive(MessageHandle handle) override;
   void connection_failed(MessageHandle handle) override;
+  void reached_closed_socket(MessageHandle handle) override;
 
  private:
   std::unique_ptr<ServerMessage> take(MessageHandle handle);
@@ -41,6 +42,7 @@ class ServerConnections : public Endpoint {
   std::map<std::pair<ProcessId, ProcessId>, ConnectionIndex> connections_;
   std::vector<std::unique_ptr<ServerMessage>> payloads_;                              // by message handle
   std::set<std::pair<ProcessId, ProcessId>> reconnecting_;  // until the first message arrives
+  std::set<std::pair<ProcessId, ProcessId>> unacknowledged_;  // TCP's answer to their last message was lost
 };
 
 }  // namespace lockstep

@@ -19,6 +19,8 @@ namespace lockstep {
 struct ServerMessage {
   explicit ServerMessage(Operation of) : operation(of) {}
   virtual ~ServerMessage() = default;
+  /// Whether it travels on the connection that also carries the receiver's messages to its sender.
+  virtual bool shares_connection() const { return false; }
   // From the pool of coroutine frames: servers that talk all the time ask the system for no memory.
   static void* operator new(std::size_t size) { return FramePool::of_this_thread().allocate(size); }
   static void operator delete(void* message, std::size_t size) { FramePool::of_this_thread().release(message, size); }

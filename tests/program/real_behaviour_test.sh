@@ -89,6 +89,28 @@ fails pair.json --with '/clients/alice/on_expiry=check_before_write; /expect={"n
   --with "$(with_fault '{"when": {"client": "alice", "before_write": "db"}, "pause": "alice", "for": "15s"}')"
 fails pair.json --with "$(with_fault '{"when": {"client": "alice", "sends": "SET"}, "after": "1s", "pause": "alice", "for": "15s"}')"
 
+# A slew changes the clocks, but not how long a computation takes.
+cat >slewed-work.json <<'FILE'
+{"duration": "30s", "algorithm": {"name": "set-token", "ttl": "20s"},
+ "clients": {"alice": {"does": [{"acquire": "job"}, {"work": "10s"}, {"release": "job"}]}},
+ "faults": [{"at": "2s", "slew_clock": "alice", "by": "500ms", "ppm": 83333}],
+ "expect": {"numbers": {"makespan": ["> 9.99s", "< 10.01s"]}}}
+FILE
+for policy in continue abort; do status 0 "$lockstep" run slewed-work.json --json --with "/clients/alice/on_expiry=$policy"; done
+
+# A replica's ACK resets the socket of its killed master, so the key does not arrive when the partition heals.
+cat >killed.json <<'FILE'
+{"duration": "40s", "nodes": {"names": ["m", "r"], "replica_of": "m"}, "sentinels": {"quorum": 2, "down_after": "8s"},
+ "algorithm": {"name": "set-token", "ttl": "30s", "retry_count": "forever", "place": "sentinels"},
+ "clients": {"alice": {"starts": "1s", "does": [{"acquire": "job"}, {"work": "25s"}, {"release": "job"}]},
+             "bob": {"starts": "3s", "does": [{"acquire": "job"}, {"work": "1s"}, {"release": "job"}]}},
+ "faults": [{"at": "900ms", "partition": [["m"], ["r"]], "one_way": true, "for": "3s"}, {"at": "1002ms", "crash": "m"}],
+ "expect": {"sometimes": ["two_holders"]}}
+FILE
+status 0 "$lockstep" run killed.json
+# But not if an earlier ACK is stuck behind the partition.
+status 0 "$lockstep" run killed.json --json --with '/faults/1/at=3s; /expect={"never": ["two_holders"]}'
+
 # WAITAOF keeps a grant through a power loss, as an option and in Lua.
 cat >waitaof.lua <<'FILE'
 function acquire(name)
@@ -167,4 +189,4 @@ says text "TTL 60 s"
 chosen --settings 'redisTemplate.opsForValue().setIfAbsent(key, uuid, 5, TimeUnit.SECONDS)'
 says text "TTL 5 s"
 chosen --lock redlock --servers 3 --ttl 5min --takes 60s --crashes 1/min --downtime 1s
-says text "most nodes restart during"
+says text "No verdict: most nodes restart during"

@@ -146,15 +146,20 @@ TEST_CASE("what a killed master had sent is not lost, what it had not sent is", 
 }
 
 TEST_CASE("what waits to be sent again outlives a killed process, and not its machine", "[replication][loss]") {
-  Group group({.replicas = 1});
   const auto kind = GENERATE(FaultKind::crash, FaultKind::power_loss);
-  group.faults({group.cut(0, 1, 490ms, 20ms), group.on(0, kind, 520ms)});
-  ClientProcess& alice = group.world.client("alice");
-  const Resource key = group.world.resource("key");
-  group.run_until(500ms);
-  CHECK(group.set(alice, 0, key, 5).yes());
-  group.run_until(1s);
-  CHECK(group.record(1, key).present() == (kind == FaultKind::crash));
+  int survived = 0;
+  for (Duration write = 500ms; write < 1500ms; write += 20ms) {
+    Group group({.replicas = 1});
+    group.faults({group.cut(0, 1, write - 1ms, 3ms), group.on(0, kind, write + 20ms)});
+    ClientProcess& alice = group.world.client("alice");
+    const Resource key = group.world.resource("key");
+    group.run_until(write);
+    CHECK(group.set(alice, 0, key, 5).yes());
+    group.run_until(write + 500ms);
+    survived += group.record(1, key).present() ? 1 : 0;
+  }
+  // Once a second the replica sends an ACK. In the 180 ms before the retransmission, that resets the closed socket.
+  CHECK(survived == (kind == FaultKind::crash ? (1000 - 180) / 20 : 0));
 }
 
 TEST_CASE("a machine that loses power closes no connection", "[replication]") {

@@ -46,6 +46,7 @@ struct ReplicaAck : ServerMessageOf<op::replica_ack> {
   Link link = 0;
   std::int64_t offset = 0;
   std::int64_t fsynced = -1;  ///< FACK: so much of the stream is in its fsynced AOF
+  bool shares_connection() const override { return true; }
 };
 
 struct ReplicaGetAck : ServerMessageOf<op::replica_get_ack> {
