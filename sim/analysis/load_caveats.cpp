@@ -60,32 +60,62 @@ std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Expectations
   return caveats;
 }
 
-bool needs_end_of_outage(const NumberExpectation& bound, const Scenario& scenario) {
-  const std::optional<CostMetric> cost = cost_metric(bound.metric);
-  return cost && !holds(bound, HUGE_VAL) &&
-         (cost->kind == CostMetric::Kind::longest_outage || (cost->is_wait() && has_endless_arrivals(scenario)));
+std::string bias_of(const CostMetric& metric, const Scenario& scenario, const cost::Load& load) {
+  using enum CostMetric::Kind;
+  constexpr std::uint64_t acquires_min = 20;  // fewer are a story, whose numbers are no statistics
+  if (load.runs == 0 || load.acquires < acquires_min * load.runs) return "";
+  const auto is_usual = [&load](std::uint64_t runs) { return 2 * runs > load.runs; };
+  const bool is_over_acquires = metric.kind == served || (metric.is_wait() && metric.rank < CostMetric::all);
+  if (metric.kind == fairness && has_endless_arrivals(scenario))
+    return "fairness leaves out the arrivals, and compares only the other clients";
+  if (metric.kind == fairness && !has_endless_work(scenario) && load.refused + load.waiting_at_end == 0)
+    return "all clients finish their work, so fairness does not depend on the lock. Let them loop";
+  if (metric.kind == longest_outage && is_usual(load.stalled_by_holder))
+    return "a holder kept the others waiting for over a tenth of the run, which is no outage as long as it runs";
+  if (is_over_acquires && is_usual(load.stalled) && has_endless_work(scenario) && !has_endless_arrivals(scenario) &&
+      !scenario.jobs)
+    return "nothing was granted for over a tenth of the run, but blocked clients stop asking, so few acquires show it "
+           "(coordinated omission). Use arrivals at a \"rate\"";
+  if (is_over_acquires && metric.is_wait() && 10 * load.refused > load.acquires)
+    return "over a tenth of the acquires were refused and have no wait. \"served\" counts them";
+  if ((is_over_acquires || metric.kind == throughput || metric.kind == makespan) && is_usual(load.overlapped))
+    return "two holders make the lock look fast";
+  return "";
 }
 
-Caveat caveat_of_unfinished_outage(const Expectations& expect) {
-  return caveat_about(expect, CaveatKind::ends_too_soon, "",
-                      "a run ends during its longest outage, so a limit on outages or waits may only seem to hold. Use "
-                      "a longer duration");
+void add_caveats_of_bound(const NumberExpectation& bound, const Scenario& scenario, const Expectations& expect,
+                          const cost::Load& load, std::vector<Caveat>& caveats) {
+  const std::optional<CostMetric> cost = cost_metric(bound.metric);
+  // One that expects the lock to be bad gains nothing from a bias.
+  if (!cost || holds(bound, is_more_better(bound.metric) == true ? 0 : HUGE_VAL)) return;
+  const auto add = [&](CaveatKind kind, const std::string& text) {
+    if (!text.empty() &&
+        std::none_of(caveats.begin(), caveats.end(), [&](const Caveat& one) { return one.text == text; }))
+      caveats.push_back(caveat_about(expect, kind, "", text));
+  };
+  add(CaveatKind::biased_metric, bias_of(*cost, scenario, load));
+  // Other clients that still wait have a caveat of their own.
+  if (load.ended_in_outage > 0 &&
+      (cost->kind == CostMetric::Kind::longest_outage || (cost->is_wait() && has_endless_arrivals(scenario))))
+    add(CaveatKind::ends_too_soon,
+        "a run ends during its longest outage, so a limit on outages or waits may only seem to hold. Use a longer "
+        "duration");
 }
 
 std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Run& run) {
   const std::vector<NumberExpectation>& bounds = scenario.expect.numbers;
   const bool asks_throughput = std::any_of(bounds.begin(), bounds.end(),
                                            [](const NumberExpectation& one) { return one.metric == "throughput"; });
-  const bool limits_outage = std::any_of(
-      bounds.begin(), bounds.end(), [&](const NumberExpectation& one) { return needs_end_of_outage(one, scenario); });
-  if (!asks_throughput && !limits_outage && !has_steady_arrivals(scenario)) return {};
+  const bool limits_cost = std::any_of(
+      bounds.begin(), bounds.end(), [&](const NumberExpectation& one) { return cost_metric(one.metric).has_value(); });
+  if (!limits_cost && !has_steady_arrivals(scenario)) return {};
   const std::shared_ptr<const cost::Costs> costs = cost::costs_of(run, scenario, {});
   cost::Load load;
   const bool is_cut = run.costs == nullptr && costs->length == traced_length(scenario);
   if (!is_cut || costs->length == scenario.duration) load.add(*costs, run, scenario);
   std::vector<Caveat> caveats =
       caveats_of_load(scenario, scenario.expect, load, is_cut ? scenario.duration : costs->length, asks_throughput);
-  if (limits_outage && load.ended_in_outage > 0) caveats.push_back(caveat_of_unfinished_outage(scenario.expect));
+  for (const NumberExpectation& bound : bounds) add_caveats_of_bound(bound, scenario, scenario.expect, load, caveats);
   return caveats;
 }
 

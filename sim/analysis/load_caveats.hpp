@@ -11,10 +11,12 @@ namespace lockstep::analysis {
 std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Expectations& expect, const cost::Load& load,
                                     Duration length, bool needs_lasting_work);
 
-/// Whether an outage that the end of a run interrupts could still break this bound, and no other caveat would say so.
-bool needs_end_of_outage(const NumberExpectation& bound, const Scenario& scenario);
-/// For such a bound, if Load::ended_in_outage.
-Caveat caveat_of_unfinished_outage(const Expectations& expect);
+/// Why this cost looks better than the lock is; empty if nothing is known. It is a note on a figure, and a caveat of an
+/// expectation.
+std::string bias_of(const CostMetric& metric, const Scenario& scenario, const cost::Load& load);
+/// Adds those that `caveats` does not have yet.
+void add_caveats_of_bound(const NumberExpectation& bound, const Scenario& scenario, const Expectations& expect,
+                          const cost::Load& load, std::vector<Caveat>& caveats);
 
 /// All of these, of one run.
 std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Run& run);

@@ -51,7 +51,7 @@ std::string closing_line(std::size_t total, std::size_t as_expected);
 /// The page about one run. `look_closer` is a file that exports can be asked for.
 std::string full_report(const Console& console, const Summary& summary, const ReportOptions& options);
 
-/// One JSON object on one line (without the line's end); its fields are a contract: docs/reference/command-line.md.
+/// One JSON object on one line (without the line's end); its fields are a contract: docs/reference/output.md.
 std::string json_line(const Summary& summary, const ReportOptions& options);
 
 }  // namespace lockstep

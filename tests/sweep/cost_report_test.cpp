@@ -63,6 +63,24 @@ TEST_CASE("costs: a limit that an unfinished outage might still exceed has a cav
   CHECK_FALSE(CostSweep(late_crash, {"/duration=120s"}).caveats().contains("ends_too_soon"));
 }
 
+TEST_CASE("costs: an expectation about a cost that looks too good has a caveat") {
+  constexpr std::string_view busy = R"({
+    "duration": "10s", "algorithm": {"name": "set-token", "retry_count": "forever", "retry_delay": {"uniform": ["5ms", "9ms"]}},
+    "populations": {"c": {"count": 4, "lock": "L", "think": {"exponential": "50ms"}, "hold": "20ms"}}, "experiment": {"runs": 2}})";
+  for (const auto& [bound, change] : std::vector<std::pair<std::string, std::string>>{
+           {R"("served": "> 90%")", R"(/faults=[{"at": "2s", "pause": "holder", "for": "3s"}])"},
+           {R"("acquire_latency.p99": "< 5s")", "/algorithm/retry_count=0"},
+           {R"("throughput": "> 5/s")", "/algorithm/ttl=5ms"},
+           {R"("longest_outage": "< 1s")", R"(/faults=[{"at": "2s", "slow": "holder", "times": 8000, "for": "3s"}])"},
+           {R"("fairness": "> 0.5")",
+            R"(/populations/c={"count": 30, "does": [{"acquire": "L"}, {"release": "L"}]})"}}) {
+    INFO(bound);
+    const std::string expect = R"(/experiment/expect={"numbers": {)" + bound + "}}";
+    CHECK_FALSE(CostSweep(busy, {expect}).caveats().contains("biased_metric"));
+    CHECK(CostSweep(busy, {expect, change}).caveats().contains("biased_metric"));
+  }
+}
+
 TEST_CASE("costs: a chart says if a constant delay, a short run or arrivals that are left out decide it") {
   constexpr std::string_view mixed = R"({
     "duration": "10s", "algorithm": "redisson-lock",

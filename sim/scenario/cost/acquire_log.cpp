@@ -39,6 +39,8 @@ void AcquireLog::grant(ClientState& client, Call& call, const Fact& fact) {
     ++findings_.overlaps;
     findings_.first_overlap = std::min(findings_.first_overlap, fact.at);
   }
+  const TrueTime since = std::max({warm_up_, call.start, std::exchange(last_grant_, fact.at)});
+  findings_.longest_without_grant = std::max(findings_.longest_without_grant, fact.at - since);
   ++lock.holders;
   lock.exclusive_holders += call.others_max == 0 ? 1 : 0;
   if (!client.is_paused) count(call, -1, fact.at);

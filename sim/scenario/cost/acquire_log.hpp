@@ -25,6 +25,7 @@ struct LockFindings {
   Duration longest_outage{0};
   bool is_outage_unfinished = false;    ///< the longest one lasts to the end of the run
   bool ends_in_unusual_outage = false;  ///< and is far longer than those that ended
+  Duration longest_without_grant{0};    ///< of any lock, while the next holder waited
   TrueTime last_activity{};             ///< the last end of an acquire or of a critical section
   bool is_active_at_end = false;
   std::uint64_t overlaps = 0;  ///< grants to a client while too many others were in the critical section
@@ -85,7 +86,7 @@ class AcquireLog {
   void count_in(LockState& lock, const Call& call, std::int32_t change, TrueTime at, bool has_failed);
   LockState& state_of(Resource lock);
 
-  TrueTime warm_up_;
+  TrueTime warm_up_, last_grant_{};
   Sink sink_;
   std::vector<ClientState> clients_;  // by process
   std::vector<LockState> locks_;      // by resource

@@ -24,6 +24,8 @@ void Load::add(const Costs& costs, const Run& run, const Scenario& scenario) {
   const bool has_ended = costs.acquires > 0 && active < costs.length - costs.length / 10;
   const auto [shorter, longer] = std::minmax(costs.waiting_at_quarter, costs.waiting_at_end);
   const bool is_open = has_steady_arrivals(scenario);
+  const Duration stall = costs.locks.longest_without_grant;
+  const bool is_stalled = std::max(stall, costs.locks.longest_outage) > (costs.length - costs.warm_up) / 10;
   merge({.runs = 1,
          .overloaded = is_open && keeps_growing(costs) ? 1U : 0U,
          .ended_early = has_ended ? 1U : 0U,
@@ -34,7 +36,11 @@ void Load::add(const Costs& costs, const Run& run, const Scenario& scenario) {
          .late_overlaps = run.late_overlaps() > 0 ? 1U : 0U,
          .waiting_at_quarter = is_open ? costs.waiting_at_quarter : costs.waiting_at_end,
          .squared_growth = is_open ? (longer - shorter) * (longer - shorter) : 0,
-         .ended_in_outage = costs.locks.ends_in_unusual_outage ? 1U : 0U});
+         .ended_in_outage = costs.locks.ends_in_unusual_outage ? 1U : 0U,
+         .refused = costs.refused,
+         .overlapped = costs.locks.overlaps > 0 ? 1U : 0U,
+         .stalled = is_stalled ? 1U : 0U,
+         .stalled_by_holder = is_stalled && stall > 2 * costs.locks.longest_outage ? 1U : 0U});
 }
 
 bool Load::is_overloaded() const {
@@ -61,6 +67,10 @@ void Load::merge(const Load& other) {
   waiting_at_quarter += other.waiting_at_quarter;
   squared_growth += other.squared_growth;
   ended_in_outage += other.ended_in_outage;
+  refused += other.refused;
+  overlapped += other.overlapped;
+  stalled += other.stalled;
+  stalled_by_holder += other.stalled_by_holder;
 }
 
 }  // namespace lockstep::cost

@@ -16,6 +16,10 @@ struct Load {
   std::uint64_t waiting_at_quarter = 0, squared_growth = 0;
   std::uint64_t ended_in_outage = 0;  ///< runs
 
+  std::uint64_t refused = 0;  ///< acquires
+  /// Runs with two holders; without a grant for a tenth of their length; and of those, without an outage half as long.
+  std::uint64_t overlapped = 0, stalled = 0, stalled_by_holder = 0;
+
   /// In most runs by themselves, or on average and by more than chance.
   bool is_overloaded() const;
 

@@ -32,7 +32,8 @@ enum class CaveatKind : std::uint8_t {
   overloaded,
   client_limit,
   workload_ended,
-  partly_checked
+  partly_checked,
+  biased_metric
 };
 
 struct CaveatWord {
@@ -44,7 +45,7 @@ struct CaveatWord {
 inline constexpr std::string_view check_subject = "CHECK";
 
 /// By CaveatKind.
-inline constexpr std::array<CaveatWord, 24> caveat_words = {{
+inline constexpr std::array<CaveatWord, 25> caveat_words = {{
     {"not_exercised", check_subject, "the run could not have violated a check of `never`"},
     {"inconclusive", check_subject, "a `probability` held, but its runs could not have violated the check"},
     {"unfired_fault", "FAULT", "a fault never fired"},
@@ -77,6 +78,8 @@ inline constexpr std::array<CaveatWord, 24> caveat_words = {{
     {"workload_ended", "",
      "the clients were done long before the end, and `throughput` is asked for; or an experiment's arrivals ran out"},
     {"partly_checked", "", "the run has so many arrivals that only its beginning is traced and checked"},
+    {"biased_metric", "",
+     "an expectation limits a cost that looks better than the lock is, such as waits without the many refusals"},
 }};
 
 inline std::string_view name_of(CaveatKind kind) { return caveat_words.at(static_cast<std::size_t>(kind)).name; }

@@ -139,11 +139,8 @@ class SweepCaveats {
       return one.metric == "throughput" || is_of_steady_state;
     });
     if (figures().costs.load.runs == 0) return;
-    if (figures().costs.load.ended_in_outage > 0 &&
-        std::any_of(asked.begin(), asked.end(), [this](const NumberQuestion& one) {
-          return one.bound && analysis::needs_end_of_outage(*one.bound, scenario());
-        }))
-      found_.push_back(analysis::caveat_of_unfinished_outage(expect_));
+    for (const NumberQuestion& one : asked)
+      if (one.bound) analysis::add_caveats_of_bound(*one.bound, scenario(), expect_, figures().costs.load, found_);
     add_faults_in_warm_up(std::any_of(asked.begin(), asked.end(),
                                       [](const NumberQuestion& one) { return one.metric == "longest_outage"; }));
     for (Caveat& one : analysis::caveats_of_load(scenario(), expect_, figures().costs.load,

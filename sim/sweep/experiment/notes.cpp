@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "sim/analysis/load_caveats.hpp"
 #include "sim/analysis/programs.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/format/workload.hpp"
@@ -85,12 +86,11 @@ bool has_fault_at_fixed_time(const Scenario& scenario) {
 }
 
 /// What in the scenario decides a cost, although its author is unlikely to have meant that.
-void add_doubts_about_cost(const CostMetric& metric, const Pooled& found, const Scenario& scenario, std::size_t point,
-                           Remarks& remarks) {
+void add_doubts_about_cost(const CostMetric& metric, const Pooled& found, const cost::Load& load,
+                           const Scenario& scenario, std::size_t point, Remarks& remarks) {
   const bool is_fairness = metric.kind == CostMetric::Kind::fairness;
   const bool is_tail = metric.kind == CostMetric::Kind::wait_percentile && metric.rank > CostMetric::all / 2;
-  if (is_fairness && has_endless_arrivals(scenario))
-    remarks.add("fairness leaves out the arrivals, and compares only the other clients.", point);
+  if (const std::string bias = analysis::bias_of(metric, scenario, load); !bias.empty()) remarks.add(bias + '.', point);
   if ((is_fairness || is_tail) && scenario.network.one_way_delay.is_constant() && !scenario.shuffle_ties &&
       scenario.clients.size() > 1 && analysis::has_endless_work(scenario))
     remarks.add("the network's delay is constant, so the same client may win every race for the lock.", point);
@@ -182,7 +182,7 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
       if (is_wait && figures.costs.questions.empty() && figures.unserved > 0)
         remarks.add("latency leaves out the acquires that never succeeded.", i);
       if (const std::optional<CostMetric> cost = cost_metric(measure.name); cost && report.settings_are_known)
-        add_doubts_about_cost(*cost, *number.pooled, report.points[i].scenario, i, remarks);
+        add_doubts_about_cost(*cost, *number.pooled, figures.costs.load, report.points[i].scenario, i, remarks);
       has_lower_bound |= number.pooled->is_lower_bound;
     }
   // Even if it is intended, the reader has to know which figures depend on the length of the runs.

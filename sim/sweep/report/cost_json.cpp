@@ -16,7 +16,8 @@ auto members_of(QuestionSums& one) { return std::tie(one.groups, one.largest, on
 auto members_of(BinSums& one) { return std::tie(one.sums, one.waits); }
 auto members_of(cost::Load& one) {
   return std::tie(one.runs, one.overloaded, one.ended_early, one.acquires, one.queued, one.waiting_at_end,
-                  one.active_ms, one.late_overlaps, one.waiting_at_quarter, one.squared_growth, one.ended_in_outage);
+                  one.active_ms, one.late_overlaps, one.waiting_at_quarter, one.squared_growth, one.ended_in_outage,
+                  one.refused, one.overlapped, one.stalled, one.stalled_by_holder);
 }
 auto members_of(CostTally& one) {
   return std::tie(one.questions, one.waits, one.granted, one.unfinished, one.measured, one.load, one.over_time,
