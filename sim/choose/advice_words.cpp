@@ -302,28 +302,9 @@ std::string model_words(const Option& option) {
   return assumed.empty() ? "" : fmt::format("This assumes {}.", assumed);
 }
 
-/// The jobs of a month during which a majority of independent nodes restart without their keys. A trial has one crash.
-double jobs_with_lost_majority(const JobSystem& system, const Option& option) {
-  const int nodes = independent_nodes(option.setup->servers);
-  if (nodes == 0 || option.durable || system.crashes == never_happens || system.shape == Workload::leader) return 0;
-  const double restarts = -std::expm1(-ratio(system.takes.expected(), system.crashes));
-  double share = 0, ways = 1;
-  for (int kept = 0; 2 * kept < nodes; ++kept) {
-    share += ways * std::pow(restarts, nodes - kept) * std::pow(1 - restarts, kept);
-    ways = ways * (nodes - kept) / (kept + 1);
-  }
-  return share * system.jobs_a_month();
-}
-
 std::string target_words(const JobSystem& system, const Findings& found) {
   const bool misses = found.doubled.value > system.target();
   if (system.tolerates_none() || (!misses && !meets_target(system, found))) return "";  // the objection follows
-  if (const double more = jobs_with_lost_majority(system, found.option);
-      !misses && found.doubled.value + more > system.target())
-    return fmt::format(
-        "It may still miss the target of {} a month: most nodes restart during about {} jobs a month, which is not "
-        "simulated. Use persistence with fsync, or delay restarts by the TTL.",
-        count_words(system.target()), count_words(more));
   return fmt::format("That {} the target of {} a month.", misses ? "misses" : "meets", count_words(system.target()));
 }
 
@@ -337,8 +318,27 @@ std::string host_start_words(const JobSystem& system, const Option& option) {
 
 bool is_overloaded(const Findings& found) { return found.load && !found.load->wait_p50; }
 
+/// The jobs of a month during which a majority of independent nodes restart without their keys. A trial has one crash.
+double jobs_with_lost_majority(const JobSystem& system, const Option& option) {
+  const int nodes = independent_nodes(option.setup->servers);
+  if (nodes == 0 || option.durable || system.crashes == never_happens || system.shape == Workload::leader) return 0;
+  const double restarts = -std::expm1(-ratio(system.takes.expected(), system.crashes));
+  double share = 0, ways = 1;
+  for (int kept = 0; 2 * kept < nodes; ++kept) {
+    share += ways * std::pow(restarts, nodes - kept) * std::pow(1 - restarts, kept);
+    ways = ways * (nodes - kept) / (kept + 1);
+  }
+  return share * system.jobs_a_month();
+}
+
 /// Any setting of a lock can turn it off, so there is good news only if all were understood.
 std::string doubt_of(const JobSystem& system, const Changes& changes) {
+  if (const double more = jobs_with_lost_majority(system, changes.advised->option);
+      system.doubt.empty() && !system.tolerates_none() && more > system.target())
+    return fmt::format(
+        "most nodes restart during about {} jobs a month, and lose their keys, which is not simulated. Turn on "
+        "persistence with fsync (--durable yes), or delay restarts by the TTL.",
+        count_words(more));
   if (!system.doubt.empty() || system.unused_settings.empty() || changes.advised != changes.present ||
       is_overloaded(*changes.present) || !lack_of_advice(system, changes).empty())
     return system.doubt;

@@ -47,6 +47,11 @@ bool harms_data(CheckSet checks, const Scenario& scenario) {
 std::vector<std::string> victims_of_fault(const FaultSpec& fault, const Scenario& scenario, bool by_name) {
   std::vector<std::string> clients, all = fault.processes;
   for (const std::vector<std::string>& group : fault.groups) all.insert(all.end(), group.begin(), group.end());
+  // Of some that are cut off from everybody, the others are no victims.
+  if (fault.groups.size() == 2 &&
+      all.size() >= scenario.nodes.size() + scenario.stores.size() + scenario.clients.size() &&
+      2 * fault.groups[0].size() < all.size())
+    all = fault.groups[0];
   for (const ClientSpec& client : scenario.clients)
     if (std::count(all.begin(), all.end(), client.name) > 0) clients.push_back(client.name);
   if (by_name)
@@ -143,14 +148,16 @@ TimingSearch::Found TimingSearch::search(const Scenario& drawn, const CheckSet& 
       std::optional<explore::MenuItem> item = explore::item_up_to(fault, base.network);
       if (!item || shrinking::is_random(fault) || item->bound == 0) continue;
       item->targets = victims_of_fault(fault, base, i == victims_of);
-      if (!fault.groups.empty() || fault.processes.size() > 1 || fault.data_kept) item->given = fault;
+      if (!fault.groups.empty() || fault.processes.size() > 1 || fault.data_kept || fault.halts_wall_clock ||
+          (fault.kind == FaultKind::slow && fault.lasts))
+        item->given = fault;
       Scenario without = base;
       shrinking::remove_faults(without, i, 1);
       search_once(without, {*item}, i, aims);
       if (aims) all.push_back(std::move(*item));
     }
   }
-  if (&drawn != &scenario_ && checks.none() && !is_decided) shift_link_faults(drawn, found);
+  if (&drawn != &scenario_ && checks.none()) shift_link_faults(drawn, found);
   found.scope.faults = explore::menu_text(all);
   runs_ += found.scope.runs;
   return found;
@@ -165,12 +172,13 @@ void TimingSearch::shift_link_faults(const Scenario& scenario, Found& found) {
     for (std::uint64_t count = 0; count < runs_max_ / 10 && !lab_.should_stop(); ++count, ++found.scope.runs) {
       Scenario shifted = scenario;
       shifted.faults[i].at = Distribution::constant(
-          draws.up_to(std::min(given.at->base() + given.lasts->base(), scenario.duration - 1ms)));
+          draws.up_to(std::min(given.at->base() + 2 * given.lasts->base(), scenario.duration - 1ms)));
       shifted.faults[i].lasts = Distribution::constant(std::max<Duration>(draws.up_to(given.lasts->base()), 1ms));
       const std::optional<Run> done = lab_.try_run(shifted);
       if (!done) continue;
       for (Failure& failure : failures_in(*done))
-        if (still_fails(failure, shifted)) return void(found.failures.emplace_back(std::move(failure), shifted));
+        if (still_fails(failure, shifted))
+          return void(found.failures.emplace(found.failures.begin(), std::move(failure), shifted));
     }
   }
 }

@@ -64,7 +64,7 @@ class OptionWalk {
       for (const Duration other : {length * factor, length / factor}) add(numbers_, pointer, format_duration(other));
     } else if (row.type == ValueType::number) {
       const double number = *static_cast<const double*>(value);
-      for (const double other : {number * factor, number / factor}) add(numbers_, pointer, other);
+      for (const double other : {number * 10, number / 10}) add(numbers_, pointer, other);
     } else if (row.type == ValueType::whole && row.bytes == sizeof(std::int64_t) && !says_how_many_hold(pointer)) {
       const std::int64_t whole = *static_cast<const std::int64_t*>(value);
       if (whole < 0 || whole == INT64_MAX) return;

@@ -28,7 +28,7 @@ struct Variable {
 
   std::vector<Change> change_to(std::int64_t steps) const {
     const Json json = quantity == Quantity::duration ? Json(format_duration(std::chrono::microseconds(steps)))
-                      : quantity == Quantity::drift  ? Json(steps)
+                      : quantity != Quantity::factor ? Json(steps)
                                                      : Json(number_of(quantity, steps));
     std::vector<Change> changes = {{pointer, json}};
     for (const std::string& other : also) changes.push_back({other, json});
@@ -125,7 +125,7 @@ class FailureExplainer {
     if (fault.kind == FaultKind::drift)
       find_threshold({pointer + "/ppm", owner_words(fault) + "clock drift" + which, Quantity::drift, fault.ppm, {0}});
     if (fault.kind == FaultKind::slew_clock)
-      find_threshold({pointer + "/ppm", owner_words(fault) + "slew rate" + which, Quantity::drift, fault.ppm, {1}});
+      find_threshold({pointer + "/ppm", owner_words(fault) + "slew rate" + which, Quantity::slew_rate, fault.ppm, {1}});
     if (fault.factor != 1)
       find_threshold(
           {pointer + "/times", owner_words(fault) + "slowdown" + which, Quantity::factor, fault.factor * 1000, {1000}});
@@ -271,7 +271,9 @@ class FailureExplainer {
       if (std::optional<Scenario> changed = lab_.changed(variant.changes)) tried_.push_back(std::move(*changed));
       std::optional<Experiment> tried = lab_.challenge(variant);
       if (tried && helps(tried->effect)) search_->examine(*tried);
-      if (tried && (!best || (best->effect == Effect::still_fails && tried->effect == best->effect) ||
+      if (tried && (!best ||
+                    (best->effect == Effect::still_fails &&
+                     (tried->effect == best->effect || tried->effect == Effect::other_failure)) ||
                     (helps(tried->effect) && tried->effect < best->effect)))
         best = std::move(tried);
     }

@@ -55,7 +55,7 @@ struct Experiment {
 };
 
 /// What a threshold is a value of. It is counted in whole steps: 1 us, 1 ppm, or a factor of 0.001.
-enum class Quantity : std::uint8_t { duration, drift, factor };
+enum class Quantity : std::uint8_t { duration, drift, factor, slew_rate };
 
 /// Where a failure begins over all the timings that were searched.
 struct WorstCase {

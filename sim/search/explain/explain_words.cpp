@@ -133,7 +133,7 @@ double number_of(Quantity quantity, std::int64_t steps) {
 
 std::string amount_text(Quantity quantity, std::int64_t steps) {
   if (quantity == Quantity::duration) return exports::exact_length(std::chrono::microseconds(steps));
-  return quantity == Quantity::drift ? fmt::format("{} ppm", steps) : fmt::format("{}x", number_of(quantity, steps));
+  return quantity != Quantity::factor ? fmt::format("{} ppm", steps) : fmt::format("{}x", number_of(quantity, steps));
 }
 
 std::string threshold_text(const Threshold& threshold) { return limit_text(threshold, threshold.passes); }
@@ -327,7 +327,7 @@ Json to_json(const Explanation& explanation, const std::string& run_command) {
     const auto put = [&threshold](Json& object, const std::string& name, std::int64_t steps) {
       if (threshold.quantity == Quantity::duration)
         object[name + "_ns"] = steps * 1000;
-      else if (threshold.quantity == Quantity::drift)
+      else if (threshold.quantity != Quantity::factor)
         object[name + "_ppm"] = steps;
       else
         object[name + "_times"] = number_of(threshold.quantity, steps);

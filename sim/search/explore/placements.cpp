@@ -31,6 +31,8 @@ Target target_of(const MenuItem& item, ProcessId client, std::vector<ProcessId> 
                 .client = client,
                 .servers = std::move(servers),
                 .rank = item.rank + rank};
+  if (item.given) target.fault.halts_wall_clock = item.given->halts_wall_clock;
+  if (item.given && item.kind == FaultKind::slow) target.fault.lasts = item.given->lasts;
   if (item.loses_data) target.fault.data_kept = false;
   if (item.kind == FaultKind::loss) target.fault.loss = 1;
   return target;
