@@ -29,7 +29,7 @@ struct ObservedGroup {
 
 TEST_CASE_METHOD(ObservedGroup, "what is not modelled refuses a run, and a script's own error does not") {
   CHECK_THROWS(server.execute(server.open(), {{"HEXPIRE", "k", "1"}}));
-  CHECK_THROWS(server.execute(server.open(), {{"SCRIPT", "DEBUG", "YES"}}));
+  CHECK_THROWS(server.execute(server.open(), {{"PFADD", "k", "v"}}));
   CHECK_NOTHROW(
       server.execute(server.open(), {{"EVAL", "return redis.error_reply('this order is not modelled')", "0"}}));
 }

@@ -22,6 +22,7 @@ inside() { $as_root chroot root "/any where/bin/lockstep" "$@"; }
 status 0 inside run redlock-pause-after-check --json
 says out '"file":"any where/share/lockstep/scenarios/'
 says out "$("$lockstep" run redlock-pause-after-check --json | grep -o '"digest":"[0-9a-f]*"')"
+status 0 inside check courses/locks/puzzles/get-then-del.json
 status 0 inside choose --ttl 30s --takes 2s..40s --jobs 20/min
 says out "Raise the TTL"
 status 1 inside explore "/any where/share/lockstep/examples/lua/set-nx-px.lua" --against none --first

@@ -27,7 +27,7 @@ step sh "$here/doc_links_test.sh" "$lockstep" "$share/lockstep"
 says "$share/lockstep/README.md" '$ lockstep run redlock-pause-after-check'
 grep -rhoE '\./lockstep [a-z-]+' "$share/lockstep" --include='*.md' --exclude=installing.md --exclude=CONTRIBUTING.md |
   sort -u >script_commands
-printf './lockstep %s\n' test web | diff - script_commands || fail "the installed pages say ./lockstep"
+printf './lockstep %s\n' test web windows | diff - script_commands || fail "the installed pages say ./lockstep"
 
 # in_bash WORD... and in_zsh WORD...: what the shell offers for the last word, one a line.
 cat >complete.bash <<'SCRIPT'

@@ -13,6 +13,7 @@
 #include "sim/platform/system.hpp"
 #include "sim/program/common/command_line.hpp"
 #include "sim/program/common/exit_status.hpp"
+#include "sim/scenario/program_name.hpp"
 
 namespace {
 
@@ -27,6 +28,15 @@ extern "C" void note_interrupt(int) { interrupt_requested = 1; }
       "lockstep: not enough memory: shorten the run, or use fewer or slower clients\n";
   [[maybe_unused]] const auto written = write(STDERR_FILENO, sentence, sizeof sentence - 1);
   std::_Exit(lockstep::bad_input);
+}
+
+/// The manual names shipped files as they lie in a clone.
+void find_if_shipped(std::string& path) {
+  std::error_code error;
+  const std::filesystem::path shipped = std::filesystem::path(lockstep::installed_data_folder()) / path;
+  if (path.find('/') != std::string::npos && !path.starts_with('.') && !std::filesystem::exists(path, error) &&
+      std::filesystem::is_regular_file(shipped, error))
+    path = shipped.lexically_normal().generic_string();
 }
 
 }  // namespace
@@ -49,6 +59,7 @@ int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> command
     std::vector<std::string> arguments(argv + 1, argv + argc);
     if (platform::has_own_console() && (argc == 1 || (argc == 2 && arguments[0].ends_with(".json"))))
       arguments.insert(arguments.begin(), "view");  // a double click, or a file that was dropped on the program
+    if (is_installed() && arguments.size() > 1) find_if_shipped(arguments[1]);
     status = lockstep::run_command_line(arguments, {.console = console,
                                                     .program_folder = folder_of_this_program(argv[0]),
                                                     .commands = std::move(commands),
