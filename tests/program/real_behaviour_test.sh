@@ -172,6 +172,15 @@ says text "but clients can wait too long, with an fsync on every write"
 explained pair.json --timing fixed --details --with '/duration=5min; /nodes={"count": 2}; /algorithm/name=redlock' \
   --with "$(with_fault '{"at": "0s", "crash": "n2"}')"
 says text "with 3 nodes"
+explained pair.json --timing fixed --with "$(with_fault '{"at": "2s", "delete_key": "job"}')"
+if grep 'breaks the obligation' text; then fail "no lock survives the deletion of its key"; fi
+explained pair.json --timing fixed --with "$(with_fault '{"at": "5s", "restart": "n1"}')"
+if grep 'with cluster' text; then fail "a cluster of one node loses the key too, and is only slower to start"; fi
+explained heals.json --timing fixed --with '/duration=40s; /expect=null; /faults=[{"at": "1s", "partition": [["m"]], "for": "9s"}]' \
+  --with '/clients/alice={"does": [{"acquire": "x"}, {"release": "x"}, {"sleep": "11s"}, {"acquire": "job"}, {"work": "5s"}, {"release": "job"}]}' \
+  --with '/clients/bob={"starts": "12s", "does": [{"acquire": "job"}, {"work": "1s"}, {"release": "job"}]}' --details
+says text "place.subscribe=true: no violation"
+says text "min-replicas-max-lag 2: no violation"
 explained sigterm.json --with /faults/0/for=20s --budget 1ms
 says err "The time budget of 1ms ended the experiments"
 

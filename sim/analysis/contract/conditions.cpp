@@ -98,6 +98,8 @@ bool Conditions::is_changed_by(const Fact& fact) const {
     case role_changed:
     case elected:
       return fact.at > TrueTime();
+    case key_deleted:
+      return is_by_operator(fact);
     default:
       return false;
   }

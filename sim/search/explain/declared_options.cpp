@@ -7,6 +7,7 @@
 
 #include "algorithms/registry.hpp"
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/write_parts.hpp"
 #include "sim/search/explain/remedies.hpp"
 #include "sim/services/list/services.hpp"
 
@@ -49,9 +50,12 @@ class OptionWalk {
  private:
   void vary(const Setting& row, const void* value, const std::string& pointer) {
     constexpr int factor = 4;
+    if (pointer == "/algorithm/place/kind") return;  // it would only leave the deployment's servers unused
     if (row.type == ValueType::object) {
-      if (value == nullptr) return add(objects_, pointer, Json::object());
-      return walk(row.object_settings->rows, value, pointer);
+      if (value != nullptr) return walk(row.object_settings->rows, value, pointer);
+      // A new part of the whole, such as a cluster, is another deployment rather than an option of this one.
+      if (pointer.rfind('/') > 0) add(objects_, pointer, Json::object());
+      return;
     }
     if (row.type == ValueType::flag)
       for (const bool flag : {true, false}) add(words_, pointer, flag);
@@ -85,6 +89,11 @@ class OptionWalk {
     if (!value.is_object()) words += '=' + (value.is_string() ? value.get<std::string>() : value.dump());
     list.push_back({"with " + words, is_of_nodes ? on_every_node(scenario_, source_, pointer.substr(name), value)
                                                  : std::vector<Change>{{pointer, value}}});
+    if (const Values& access = scenario_.access; pointer.starts_with("/algorithm/place/")) {
+      Json place = Json::object();  // the file may have just a word for it
+      writing::write_settings(*access.settings(), access.object(), writing::Write::changes, place);
+      list.back().changes.insert(list.back().changes.begin(), {"/algorithm/place", place});
+    }
   }
 
   const Scenario& scenario_;
@@ -98,6 +107,7 @@ std::vector<Experiment> declared_options(const Scenario& scenario, const Json& s
   OptionWalk options(scenario, source);
   const LockService& service = service_of(scenario);
   options.walk(find_algorithm(scenario.algorithm.name)->rows, &scenario.algorithm, "/algorithm");
+  if (scenario.access.object() != nullptr) options.walk(scenario.access, service.access, "/algorithm/place");
   options.walk(scenario.nodes.front().own, service.node, "/nodes");
   options.walk(scenario.whole, service.whole, "");
   return options.take(has_numbers);

@@ -306,6 +306,9 @@ class RemedyList {
       waits.push_back({fmt::format("with WAIT for {} replica{}", count, count == 1 ? "" : "s"),
                        {{"/algorithm/wait", Json{{"replicas", count}, {"timeout", "100ms"}}}}});
     add("with min-replicas-to-write 1", on_every_node("min_replicas_to_write", 1));
+    Changes soon = on_every_node("min_replicas_max_lag", "2s");
+    for (Change& change : on_every_node("min_replicas_to_write", 1)) soon.push_back(std::move(change));
+    add("with min-replicas-to-write 1 and min-replicas-max-lag 2", soon);
   }
 
   void add_more_nodes() {
