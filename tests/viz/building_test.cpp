@@ -53,8 +53,8 @@ class MouseUser : public Viewer {
     REQUIRE(part_of_time(TrueTime(at)) <= 1);
     did(drag(fault, 1, 0.5F, plot.left + plot.width() * part_of_time(TrueTime(at)) - area(fault).right, 0));
   }
-  /// Drags the head of the first message of this kind to n1.
-  void delay(std::string_view operation, Duration until) {
+  /// Drags the head of the first message of this kind.
+  void delay(std::string_view operation, Duration until, const std::string& receiver = "n1") {
     const auto facts = model().trace().facts();
     const auto first = [&](FactKind kind) {
       return std::find_if(facts.begin(), facts.end(), [&](const Fact& fact) {
@@ -62,7 +62,7 @@ class MouseUser : public Viewer {
       });
     };
     const std::string entry = "message/" + std::to_string(first(FactKind::message_sent) - facts.begin());
-    const Area plot = area("timeline/plot"), lane = area("lane/n1");
+    const Area plot = area("timeline/plot"), lane = area("lane/" + receiver);
     for (int y = 0; y < 20 && !shows(entry); y += 4)
       hover("timeline/plot", part_of_time(first(FactKind::message_delivered)->at),
             (lane.top + static_cast<float>(y) - plot.top) / plot.height());
@@ -77,6 +77,7 @@ class MouseUser : public Viewer {
     const auto& all = model().recording->run.violations;
     return std::any_of(all.begin(), all.end(), [&](const Violation& one) { return one.check == check; });
   }
+  int gestures() const { return gestures_; }
   const Scenario& scenario() { return model().recording->scenario; }
 
  private:
@@ -138,6 +139,18 @@ TEST_CASE("by mouse: a Sentinel failover loses the lock") {
   user.look("failover");
   user.tap({"editor/wait"});
   CHECK_FALSE(user.sees(Check::mutual_exclusion));
+}
+
+TEST_CASE("by mouse: the same in eight gestures, by delaying the replication of the grant") {
+  MouseUser user;
+  user.slide("lab/clients.alice.does.2.work", 0.14F);
+  user.tap({"editor/section/servers", "editor/add-replica"});
+  user.delay("stream", 9s, "r1");
+  user.drop("editor/crash", "n1", 700ms);
+  user.end_at("fault/1", 9s);
+  CHECK(user.sees(Check::lease_overlap));
+  CHECK_THAT(user.model().recording->reason, ContainsSubstring("r1"));
+  CHECK(user.gestures() <= 8);
 }
 
 TEST_CASE("by mouse: drift alone") {
