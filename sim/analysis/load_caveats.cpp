@@ -78,6 +78,10 @@ std::string bias_of(const CostMetric& metric, const Scenario& scenario, const co
            "(coordinated omission). Use arrivals at a \"rate\"";
   if (is_over_acquires && metric.is_wait() && 10 * load.refused > load.acquires)
     return "over a tenth of the acquires were refused and have no wait. \"served\" counts them";
+  if (is_over_acquires && metric.kind == wait_percentile &&
+      static_cast<double>(load.refused) / static_cast<double>(load.acquires) >
+          1 - static_cast<double>(metric.rank) / CostMetric::all)
+    return "more acquires were refused than lie above the percentile, and they have no wait. \"served\" counts them";
   if ((is_over_acquires || metric.kind == throughput || metric.kind == makespan) && is_usual(load.overlapped))
     return "two holders make the lock look fast";
   return "";

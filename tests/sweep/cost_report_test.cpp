@@ -70,6 +70,8 @@ TEST_CASE("costs: an expectation about a cost that looks too good has a caveat")
   for (const auto& [bound, change] : std::vector<std::pair<std::string, std::string>>{
            {R"("served": "> 90%")", R"(/faults=[{"at": "2s", "pause": "holder", "for": "3s"}])"},
            {R"("acquire_latency.p99": "< 5s")", "/algorithm/retry_count=0"},
+           {R"("served": "> 90%")", R"(/faults=[{"every": "2s", "pause": "holder", "for": "800ms"}])"},
+           {R"("acquire_latency.p99": "< 5s")", "/algorithm/retry_count=15"},
            {R"("throughput": "> 5/s")", "/algorithm/ttl=5ms"},
            {R"("longest_outage": "< 1s")", R"(/faults=[{"at": "2s", "slow": "holder", "times": 8000, "for": "3s"}])"},
            {R"("fairness": "> 0.5")",
@@ -148,6 +150,17 @@ TEST_CASE("costs: a figure over time has the outage where the fault is shaded") 
   }
   CHECK(sum / 100 == Approx(swept.metric(0).value));
   CHECK_THAT(chart::slide_svg(figure), ContainsSubstring("crash n1") && ContainsSubstring("Poisson arrivals at 50/s"));
+}
+
+TEST_CASE("costs: faults at the same time share one shade, which names them all") {
+  const CostSweep swept(R"({
+    "duration": "2s", "algorithm": "set-token", "populations": {"c": {"count": 2, "lock": "L", "hold": "9ms"}},
+    "faults": [{"at": "1s", "crash": "n1"}],
+    "experiment": {"runs": 2, "figures": [{"show": "throughput", "over": "time"}],
+                   "variants": {"a": {}, "b": {"/faults/0": {"at": "1s", "pause": "n1"}}}}})");
+  const chart::Figure figure = experiment::figure_of(swept.report, experiment::chosen_figures(swept.report)).figure;
+  REQUIRE(figure.charts.at(0).shades.size() == 1);
+  CHECK(figure.charts[0].shades[0].label == "crash n1; pause n1");
 }
 
 TEST_CASE("costs: grants per client show a hog, although it is another client in each run") {

@@ -41,6 +41,7 @@ void AcquireLog::grant(ClientState& client, Call& call, const Fact& fact) {
   }
   const TrueTime since = std::max({warm_up_, call.start, std::exchange(last_grant_, fact.at)});
   findings_.longest_without_grant = std::max(findings_.longest_without_grant, fact.at - since);
+  if ((fact.at - since) * grants_++ > since.since_zero() * 10.0) findings_.stalled += fact.at - since;
   ++lock.holders;
   lock.exclusive_holders += call.others_max == 0 ? 1 : 0;
   if (!client.is_paused) count(call, -1, fact.at);

@@ -26,6 +26,7 @@ struct LockFindings {
   bool is_outage_unfinished = false;    ///< the longest one lasts to the end of the run
   bool ends_in_unusual_outage = false;  ///< and is far longer than those that ended
   Duration longest_without_grant{0};    ///< of any lock, while the next holder waited
+  Duration stalled{0};                  ///< the sum of such times that were over ten times the mean time between grants
   TrueTime last_activity{};             ///< the last end of an acquire or of a critical section
   bool is_active_at_end = false;
   std::uint64_t overlaps = 0;  ///< grants to a client while too many others were in the critical section
@@ -87,6 +88,7 @@ class AcquireLog {
   LockState& state_of(Resource lock);
 
   TrueTime warm_up_, last_grant_{};
+  double grants_ = 0;
   Sink sink_;
   std::vector<ClientState> clients_;  // by process
   std::vector<LockState> locks_;      // by resource

@@ -25,7 +25,8 @@ void Load::add(const Costs& costs, const Run& run, const Scenario& scenario) {
   const auto [shorter, longer] = std::minmax(costs.waiting_at_quarter, costs.waiting_at_end);
   const bool is_open = has_steady_arrivals(scenario);
   const Duration stall = costs.locks.longest_without_grant;
-  const bool is_stalled = std::max(stall, costs.locks.longest_outage) > (costs.length - costs.warm_up) / 10;
+  const Duration tenth = (costs.length - costs.warm_up) / 10;
+  const bool is_stalled = std::max(stall, costs.locks.longest_outage) > tenth;
   merge({.runs = 1,
          .overloaded = is_open && keeps_growing(costs) ? 1U : 0U,
          .ended_early = has_ended ? 1U : 0U,
@@ -39,7 +40,7 @@ void Load::add(const Costs& costs, const Run& run, const Scenario& scenario) {
          .ended_in_outage = costs.locks.ends_in_unusual_outage ? 1U : 0U,
          .refused = costs.refused,
          .overlapped = costs.locks.overlaps > 0 ? 1U : 0U,
-         .stalled = is_stalled ? 1U : 0U,
+         .stalled = is_stalled || costs.locks.stalled > tenth ? 1U : 0U,
          .stalled_by_holder = is_stalled && stall > 2 * costs.locks.longest_outage ? 1U : 0U});
 }
 

@@ -41,12 +41,7 @@ FaultParts parts_of(FaultSpec fault, const std::string& group) {
     parts[1] = format_rate(*fault.rate) + (fault.has_rate_per_process() && fault.processes.size() > 1 ? " each" : "");
   if (fault.probability < 1) parts[2] = "probability " + percent(fault.probability);
   if (fault.lasts) parts[3] = "for " + usual_words(*fault.lasts);
-  fault.lasts.reset();
-  // A role's second group is everybody, unless the file names some.
-  if (fault.aim != FaultAim::none && fault.groups.size() == 2 && fault.groups[1].size() > fault.groups[0].size() &&
-      std::count(fault.groups[1].begin(), fault.groups[1].end(), fault.groups[0].front()) > 0)
-    fault.groups[1] = {"the others"};
-  parts[0] = fault_action_text(fault);
+  parts[0] = action_of(std::move(fault));
   return parts;
 }
 
@@ -72,6 +67,15 @@ struct SummarisedFault {
 };
 
 }  // namespace
+
+std::string action_of(FaultSpec fault) {
+  fault.lasts.reset();
+  // A role's second group is everybody, unless the file names some.
+  if (fault.aim != FaultAim::none && fault.groups.size() == 2 && fault.groups[1].size() > fault.groups[0].size() &&
+      std::count(fault.groups[1].begin(), fault.groups[1].end(), fault.groups[0].front()) > 0)
+    fault.groups[1] = {"the others"};
+  return fault_action_text(fault);
+}
 
 std::string faults_of(const SweepReport& report) {
   constexpr std::size_t named_max = 4;

@@ -15,6 +15,9 @@ std::string method_of(const SweepReport& report);
 /// "Workload: 8 clients, in a loop, think 300 ms on average, hold 50 ms."
 std::string workload_of(const SweepReport& report);
 std::string workload_of(const Scenario& scenario);
+/// "pause the leader", without its time and length.
+std::string action_of(FaultSpec fault);
+
 /// "Faults: pause each worker (2/min, varied length)."
 std::string faults_of(const SweepReport& report);
 

@@ -9,6 +9,7 @@
 #include "sim/scenario/format/settings.hpp"
 #include "sim/sweep/engine/answer.hpp"
 #include "sim/sweep/engine/assumptions.hpp"
+#include "sim/sweep/experiment/results.hpp"
 
 namespace lockstep::experiment {
 namespace {
@@ -115,9 +116,8 @@ class SeriesMaker {
       const PointFigures& figures = report_.figures[point];
       for (std::size_t fault = 0; fault < std::min(figures.costs.faults.size(), scenario(point).faults.size());
            ++fault) {
-        FaultSpec spec = scenario(point).faults[fault];
-        spec.lasts.reset();
-        std::vector<double>& own = shares.try_emplace(fault_action_text(spec), cost::time_bins).first->second;
+        std::vector<double>& own =
+            shares.try_emplace(action_of(scenario(point).faults[fault]), cost::time_bins).first->second;
         for (std::size_t bin = 0; bin < cost::time_bins; ++bin)
           own[bin] = std::max(
               own[bin], static_cast<double>(figures.costs.faults[fault][bin]) / static_cast<double>(figures.runs));
@@ -125,7 +125,12 @@ class SeriesMaker {
       if (scenario(point).faults.size() > shaded_faults_max && point == points.front())
         chart.subtitle += fmt::format("; only the first {} faults are shaded", shaded_faults_max);
     }
-    for (const auto& [words, own] : shares)
+    std::map<std::vector<double>, std::string> labels;  // faults at the same times share a shade
+    for (const auto& [words, own] : shares) {
+      std::string& label = labels[own];
+      label += (label.empty() ? "" : "; ") + words;
+    }
+    for (const auto& [own, words] : labels)
       for (std::size_t first = 0, next = 0; first < own.size(); first = next) {
         while (next < own.size() && own[next] == own[first]) ++next;
         const bool begins = own[first] > 0.5 && (first == 0 || own[first - 1] <= 0.5);
