@@ -1,5 +1,6 @@
 // `lockstep explain`: the cause of a failure, its thresholds, and what would have prevented it.
 #include "sim/search/explain/explain.hpp"
+#include "sim/input/typed_values.hpp"
 #include "sim/report/progress.hpp"
 
 #include <fmt/format.h>

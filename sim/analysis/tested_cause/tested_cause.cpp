@@ -138,7 +138,11 @@ Mechanism mechanism_of(const Scenario& scenario, const CauseIndex& index, const 
 }  // namespace exports
 
 Cause tested_cause_of(const Scenario& scenario, const Run& run, const Violation& violation, std::uint64_t events_max) {
-  const exports::Story story(run.trace, run.history);
+  return tested_cause_of(scenario, run, exports::Story(run.trace, run.history), violation, events_max);
+}
+
+Cause tested_cause_of(const Scenario& scenario, const Run& run, const exports::Story& story, const Violation& violation,
+                      std::uint64_t events_max) {
   const exports::CauseIndex index(run.trace, story);
   const Cause traced = exports::traced_cause(index, violation);
   Cause cause = traced;

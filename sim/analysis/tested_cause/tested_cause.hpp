@@ -12,6 +12,9 @@ inline constexpr std::uint64_t tested_events_max = 8'000'000;
 /// Needs: `run` is a run of `scenario`, with any seed and up to any time.
 Cause tested_cause_of(const Scenario& scenario, const Run& run, const Violation& violation,
                       std::uint64_t events_max = tested_events_max);
+/// For a caller that has the run's story.
+Cause tested_cause_of(const Scenario& scenario, const Run& run, const exports::Story& story, const Violation& violation,
+                      std::uint64_t events_max);
 
 /// The failure with that cause. Its mechanism may change, so use it for reports only.
 /// Needs: `failure` is one of `failures_in(run)`.

@@ -14,7 +14,7 @@ namespace {
 
 // NOLINTBEGIN(readability-convert-member-functions-to-static): the header is that of all systems
 ChildProcess::Pipe::Pipe() = default;
-ChildProcess::Pipe::~Pipe() = default;
+ChildProcess::Pipe::~Pipe() {}  // NOLINT(modernize-use-equals-default): on other systems it is not trivial
 ChildProcess::ChildProcess(const std::string& /*command*/) { refuse_child(); }
 ChildProcess::~ChildProcess() = default;
 

@@ -52,6 +52,7 @@ void destroy_thread_objects(void* list) {
 // destroyed in the order of their creation, and this one is older than that of the storage.
 // NOLINTNEXTLINE(bugprone-reserved-identifier,readability-identifier-naming): the compiler calls it by this name
 extern "C" int __cxa_thread_atexit(void (*destroy)(void*), void* object, void* /*library*/) noexcept {
+  // NOLINTNEXTLINE(bugprone-unhandled-exception-at-new): without memory, the program ends
   if (pthread_getspecific(thread_objects) == nullptr) pthread_setspecific(thread_objects, new ThreadObjects);
   static_cast<ThreadObjects*>(pthread_getspecific(thread_objects))->push_back({destroy, object});
   return 0;

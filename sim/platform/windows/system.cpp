@@ -135,8 +135,9 @@ std::optional<std::string> to_utf8(std::string_view bytes, const std::string& en
   if (IsValidCodePage(page) == 0) return std::nullopt;
   std::wstring wide(bytes.size(), L'\0');
   const auto size = static_cast<int>(bytes.size());
+  const char* const first = bytes.data();
   wide.resize(
-      static_cast<std::size_t>(MultiByteToWideChar(page, MB_ERR_INVALID_CHARS, bytes.data(), size, wide.data(), size)));
+      static_cast<std::size_t>(MultiByteToWideChar(page, MB_ERR_INVALID_CHARS, first, size, wide.data(), size)));
   return wide.empty() && !bytes.empty() ? std::nullopt : std::optional(std::filesystem::path(wide).string());
 }
 

@@ -56,7 +56,7 @@ Recording::Recording(Scenario of, Run recorded)
       conclusion(verdict.conclusion),
       headline(headline_of(run.violations)),
       cause(headline && !run.is_real
-                ? std::optional(tested_cause_of(scenario, run, run.violations[*headline], recording_tested_events_max))
+                ? std::optional(tested_cause_of(scenario, run, story, run.violations[*headline], recording_tested_events_max))
                 : std::nullopt),
       told_cause(cause && is_whole(run) ? analysis::with_breach_of_script(*cause, scenario, run) : cause),
       reason(told_cause ? describe(run.trace, *told_cause) : ""),

@@ -9,6 +9,8 @@
 #include <string>
 #include <string_view>
 
+#include "sim/kernel/clock_segment.hpp"  // first, or its local Wide would shadow this one
+
 namespace lockstep {
 
 using Wide = unsigned __int128;

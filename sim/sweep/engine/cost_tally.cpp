@@ -1,6 +1,7 @@
 #include "sim/sweep/engine/cost_tally.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <functional>
 
 #include "sim/scenario/format/workload.hpp"
@@ -59,8 +60,8 @@ void FaultBins::add(const FaultOccurrence& occurrence, FaultKind kind) {
     return static_cast<double>(at.count()) / static_cast<double>(length_.count()) * cost::time_bins;
   };
   // The bins whose middles it covers, and at least one.
-  const auto first = std::min(static_cast<std::size_t>(bins(begin) + 0.5), cost::time_bins - 1);
-  const auto last = std::clamp(static_cast<std::size_t>(bins(end) + 0.5), first + 1, cost::time_bins);
+  const auto first = std::min(static_cast<std::size_t>(std::llround(bins(begin))), cost::time_bins - 1);
+  const auto last = std::clamp(static_cast<std::size_t>(std::llround(bins(end))), first + 1, cost::time_bins);
   for (std::size_t bin = first; bin < last; ++bin) bins_[occurrence.fault][bin] = true;
 }
 
