@@ -16,7 +16,7 @@ DISPLAY=:$(cat display)
 export DISPLAY
 openbox >/dev/null 2>&1 &
 step wineboot --init
-cd "Мои замки"
+cd "Мои замки" || exit
 windows() { wine ./lockstep.exe "$@"; }
 digests() { grep -o '"digest":"[0-9a-f]*"'; }
 for notice in libimgui-dev libzip-dev libglfw3-dev LGPL-2.1 libcsv-source.tar.gz; do step test -s "licences/$notice"; done
