@@ -97,8 +97,7 @@ class Comparison {
       std::int64_t count = summary.violation_counts[number];
       if (count == 0 || (check == Check::lease_overlap && summary.violation_counts[number + 1] > 0)) continue;
       if (check == Check::lost_update) count = std::max<std::int64_t>(summary.number("lost_updates"), 1);
-      const std::string end = std::string(check == Check::mutual_exclusion ? "holders" : title_of(check)) +
-                              (count > 1 ? fmt::format(" ({})", count) : "");
+      const std::string end = end_of_title(check) + (count > 1 ? fmt::format(" ({})", count) : "");
       expect("count",
              std::any_of(snapshot_.violations.begin(), snapshot_.violations.end(),
                          [&](auto& pill) { return pill.ends_with(end); }),
@@ -107,6 +106,17 @@ class Comparison {
   }
 
  private:
+  /// One check covers the deletion and the renewal of another's key, and the stage says which of them occurred.
+  std::string end_of_title(Check check) const {
+    if (check != Check::foreign_release)
+      return std::string(check == Check::mutual_exclusion ? "holders" : title_of(check));
+    std::set<bool> deletes;
+    for (const Violation& one : recording_.run.violations)
+      if (one.check == check) deletes.insert(recording_.fact(one.fact).kind == FactKind::key_deleted);
+    if (deletes.size() == 2) return "foreign renewal and release";
+    return deletes.contains(true) ? "foreign release" : "foreign renewal";
+  }
+
   template <class Id>
   std::string name(Id id) const {
     return std::string(recording_.trace().name_of(id));
