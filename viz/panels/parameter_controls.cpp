@@ -83,7 +83,7 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
 }
 
 void ParameterControls::draw_field(const Parameter& parameter, Ui& ui) {
-  if (!field_->has_had_focus && !ImGui::IsMouseDown(0)) ImGui::SetKeyboardFocusHere();
+  if (!field_->has_had_focus && !ImGui::IsMouseDown(0)) compat::focus_next_field();
   ImGui::SetNextItemWidth(ui.em(7));
   const bool is_entered =
       ImGui::InputText((parameter.label + "##field").c_str(), field_->text.data(), field_->text.size(),

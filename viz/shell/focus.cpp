@@ -80,7 +80,7 @@ KeyInput Focus::add(TabStop stop) {
 }
 
 void Focus::begin_field(const std::string& name) const {
-  if (name == name_ && input_.is_pressed) ImGui::SetKeyboardFocusHere();
+  if (name == name_ && input_.is_pressed) compat::focus_next_field();
 }
 
 void Focus::end_field(const std::string& name, const std::string& label, TabStop::Kind kind) {

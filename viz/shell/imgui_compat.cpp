@@ -156,6 +156,13 @@ void extend_content_to(ImVec2 place) {
 }
 
 void cancel_own_tabbing() { ImGui::NavMoveRequestCancel(); }
+void focus_next_field() {
+  ImGui::SetKeyboardFocusHere();
+#if IMGUI_VERSION_NUM >= 19010 && IMGUI_VERSION_NUM < 19020
+  // 1.90.1 looks for the field only in the window that had the focus before.
+  GImGui->NavFocusScopeId = GImGui->CurrentFocusScopeId;
+#endif
+}
 void stop_typing() {
   if (ImGui::GetIO().WantTextInput) ImGui::ClearActiveID();
 }

@@ -78,6 +78,7 @@ void extend_content_to(ImVec2 place);
 
 /// Keeps this frame's Tab from moving between text fields.
 void cancel_own_tabbing();
+void focus_next_field();
 void stop_typing();
 /// Scrolls the current window, and those around it.
 void scroll_into_view(const Area& area);

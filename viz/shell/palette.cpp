@@ -235,7 +235,7 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
   model.palette_text.copy(text.data(), text.size() - 1);
   const auto use = static_cast<int>(model.palette_uses);
   int& focused_use = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("focused"), -1);
-  if (std::exchange(focused_use, use) != use && !asks_to_discard) ImGui::SetKeyboardFocusHere();
+  if (std::exchange(focused_use, use) != use && !asks_to_discard) compat::focus_next_field();
   const std::string hint = asking == nullptr ? "search actions and scenarios"
                            : has_list        ? "search"
                                              : asking->argument_hint;
