@@ -216,6 +216,7 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
   if (is_finished(report) &&
       std::all_of(report.figures.begin(), report.figures.end(), [](const auto& each) { return each.all_alike; }))
     warnings.emplace_back("Every seed gave the same result, so these runs tested only one timing.");
+  add_hidden_violations(report, measures, warnings);
   return warnings;
 }
 
@@ -244,7 +245,6 @@ std::vector<std::string> notes_of(const SweepReport& report, std::span<const Mea
   for (std::size_t i = 0; i < report.points.size() && !covered.empty(); ++i)
     if (!covered.contains(report.points[i].variant)) remarks.add("nothing is expected.", i);
   remarks.append_to(notes);
-  add_hidden_violations(report, measures, notes);
   if (is_finished(report)) add_settings_without_effect(report, notes);
   if (const Json own = report.plan.scenario.value("expect", Json::object()); own.size() > own.count("caveats"))
     notes.emplace_back(R"(The "expect" outside of "experiment" is about a single run, and was not checked.)");

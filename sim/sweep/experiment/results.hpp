@@ -39,7 +39,7 @@ std::vector<analysis::Caveat> caveats_of(const SweepReport& report);
 /// The caveats, and what else a reader of these measures' numbers has to know. A chart carries them too.
 std::vector<std::string> warnings_about_runs(const SweepReport& report, std::span<const Measure> measures);
 
-/// Those warnings, and remarks: settings that do not apply, violations that the measures do not show.
+/// Those warnings, and remarks, such as on settings that do not apply.
 std::vector<std::string> notes_of(const SweepReport& report, std::span<const Measure> measures);
 
 }  // namespace lockstep::experiment
