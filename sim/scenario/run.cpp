@@ -111,7 +111,14 @@ Run simulate(const Scenario& scenario, const RunOptions& options, bool has_user_
 
   BuiltWorld built(scenario, result.seed, true, options.oracle);
   World& world = built.world();
-  if (options.fault_filter) built.filter_faults(options.fault_filter);
+  if (options.fault_filter) {
+    built.filter_faults(options.fault_filter);
+  } else if (options.records_details && options.oracle == nullptr && !has_user_lock) {
+    built.filter_faults([all = &result.fault_occurrences.emplace()](const FaultOccurrence& one) {
+      all->push_back(one);
+      return true;
+    });
+  }
   if (options.defers_digest) world.trace().defer_digest();
   if (options.records_details) world.recorder().switch_details_on();
   const TrueTime last(options.until ? std::min(*options.until, scenario.duration) : scenario.duration);

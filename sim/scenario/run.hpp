@@ -106,6 +106,8 @@ struct Run {
   std::vector<TrueTime> queued_arrivals{};    ///< when those came that no client had taken at the end
   /// Of the whole run, only if it went on beyond its trace. All else is about the traced part.
   std::shared_ptr<const cost::Costs> costs{};
+  /// Only with `records_details`, and only if the scenario and the seed alone are certain to repeat the run.
+  std::optional<std::vector<FaultOccurrence>> fault_occurrences{};
 
   /// Grants after the end of the trace that gave a lock a holder too many. They are not among the violations.
   std::uint64_t late_overlaps() const;

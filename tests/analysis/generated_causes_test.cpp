@@ -155,6 +155,28 @@ TEST_CASE("the causes of generated scenarios suffice and are true") {
   check_generated_causes(quick::or_full(80, 300), 10);
 }
 
+TEST_CASE("a run that has recorded its faults gets the same cause, also at the limit of the test") {
+  FaultyScenarios scenarios;
+  std::set<FaultTest> tests;
+  for (int violating = 0; violating < quick::or_full(40, 300);) {
+    const std::optional<Scenario> scenario = scenarios.next();
+    if (!scenario) continue;
+    const Run plain = run(*scenario), detailed = run(*scenario, {.records_details = true});
+    if (plain.violations.empty()) continue;
+    ++violating;
+    REQUIRE(detailed.fault_occurrences);
+    const Violation& violation = plain.violations[headline_violation(plain.violations).value()];
+    for (const std::uint64_t events_max : {8 * plain.counters.events, 400 * plain.counters.events}) {
+      const Cause cause = tested_cause_of(*scenario, plain, violation, events_max);
+      CAPTURE(to_json(*scenario).dump(), events_max);
+      CHECK(reported_cause(plain, violation, tested_cause_of(*scenario, detailed, violation, events_max)) ==
+            reported_cause(plain, violation, cause));
+      tests.insert(cause.fault_test);
+    }
+  }
+  CHECK(tests == std::set{FaultTest::sufficient, FaultTest::minimal});
+}
+
 TEST_CASE("the causes of 3000 generated violations suffice and are true", "[exhaustive]") {
   check_generated_causes(3000, 25);
 }

@@ -86,7 +86,7 @@ CaveatNames require_agreement(const Json& file) {
   CHECK(swept.meets_expectations == is_as_expected);
 
   const picture::RecordingPtr shown = picture::record(simulation.scenario(), {.seed = seed});
-  CHECK(names_in(json_of_caveats(shown->caveats)) == caveats);
+  CHECK(names_in(json_of_caveats(shown->caveats())) == caveats);
   CHECK(shown->conclusion == single.line.at("conclusion").get<std::string>());
   return caveats;
 }

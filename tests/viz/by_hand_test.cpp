@@ -124,6 +124,18 @@ TEST_CASE("the headline warns of a run that ends before a move does", "[viz]") {
   }
 }
 
+TEST_CASE("a move without effect gets its warning, although the move does not wait for that", "[viz]") {
+  Scheduler user;
+  REQUIRE(user.perform("scenario.new"));
+  user.settle();
+  user.tap("by-hand");
+  REQUIRE(user.perform("lab.set", R"(/faults=[{"at": "30s", "pause": "alice", "for": "1s"}])"));
+  user.settle();
+  REQUIRE(user.model().is_scheduling());
+  user.tap("tab/story");
+  CHECK(user.model().recording->conclusion_with_warning().ends_with("began only after the clients were done."));
+}
+
 TEST_CASE("a pause between GET and DEL stays there with fencing, or else the headline warns", "[viz]") {
   for (const bool is_placed : {true, false}) {
     Scheduler user;

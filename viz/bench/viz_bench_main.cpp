@@ -121,6 +121,7 @@ void time_stage(const std::string& name) {
   std::cout << fmt::format("{:<44} median {:6.2f} ms, worst {:6.2f} ms\n", "  stepping by hand", frames.median, frames.worst);
   robot.perform("schedule.first");
   times.clear();
+  std::vector<double> timelines;
   for (int i = 0; i < 60 && times.size() < 10; ++i) {
     robot.settle();
     const std::string wanted = times.size() % 2 == 0 ? "by-hand/hold/" : "by-hand/deliver/";
@@ -130,9 +131,13 @@ void time_stage(const std::string& name) {
     robot.click(control);
     while (robot.app().panel("schedule")->is_busy()) robot.frames(1);
     times.push_back(std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - start).count());
+    while (robot.app().timeline_model().whole != robot.model().recording) robot.frames(1);
+    timelines.push_back(std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - start).count());
   }
   std::sort(times.begin(), times.end());
   std::cout << fmt::format("{:<44} median {:6.2f} ms, worst {:6.2f} ms of real time\n", "  from Hold or Deliver to its frame", times.at(times.size() / 2), times.back());
+  std::sort(timelines.begin(), timelines.end());
+  std::cout << fmt::format("{:<44} median {:6.2f} ms, worst {:6.2f} ms of real time\n", "  and to its timeline", timelines.at(timelines.size() / 2), timelines.back());
 }
 
 }  // namespace

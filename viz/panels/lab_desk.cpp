@@ -89,6 +89,7 @@ void LabDesk::refresh(const Model& model) {
 
 void LabDesk::pump(Model& model) {
   notice_opening(model);
+  is_by_hand_ = model.is_scheduling();
   if (stop_requests_seen_ != model.stop_requests) stop(model);
   model.rerunning = runner_.is_busy() && meter_ ? meter_->words() : "";
   if (model.rerunning.empty() && search_ && !search_->is_finished)
@@ -101,6 +102,7 @@ void LabDesk::pump(Model& model) {
       shown_ = ran->recording;
       shown_branch_ = ran->branch;
       shows_current_ = true;
+      if (is_by_hand_) caveat_finder_.order([shown = shown_](auto&) { shown->caveats(); });
       model.replace(std::move(ran->recording), continues_drag);
       refresh(model);
       if (branches_.nodes()[shown_branch_].label == counterexample_label) model.show_failure();
@@ -143,16 +145,17 @@ void LabDesk::tell_editing(Model& model) {
   if (described_ != branches_.json()) {
     described_ = branches_.json();
     edits_ = fmt::format("{}", fmt::join(describe_edits(branches_.root(), described_), "; "));
+    new_fault_length_ = new_fault_length(described_);
   }
   model.edits = edits_;
   model.fault_bars = fault_bars(branches_.json(), *shown_);
-  model.new_fault_length = new_fault_length(branches_.json());
+  model.new_fault_length = new_fault_length_;
   model.has_unsaved_edits = has_unsaved_edits(model);
   model.can_undo = branches_.can_undo();
   model.can_redo = branches_.can_redo();
   model.saved_name = model.can_undo || model.has_unsaved_edits || branches_.json() == model.document.saved ? model.document.name : "";
-  if (branches_.json().value("title", Json()) != branches_.root().at("title") && !shown_->scenario.is_counterexample &&
-      !model.saved_name.empty())
+  if (!model.saved_name.empty() && !shown_->scenario.is_counterexample &&
+      branches_.json().value("title", Json()) != branches_.root().at("title"))
     model.saved_name = shown_->scenario.title;  // the user's own
   // A list of problems begins with a line that counts them.
   const std::size_t listed = problems_.find("\n  /");
@@ -166,12 +169,13 @@ void LabDesk::run_current() {
   wants_counterexample_ = false;
   shows_current_ = false;
   meter_ = std::make_shared<Meter>();
-  runner_.order([json = without_old_text(branches_.root(), branches_.json()), branch = branches_.current(), file = file_, meter = meter_](auto& desk) {
+  runner_.order([json = without_old_text(branches_.root(), branches_.json()), branch = branches_.current(), file = file_, meter = meter_,
+                 is_move = is_by_hand_](auto& desk) {
     ReadResult read = read_scenario_json(json, file, directory_of(file));
     if (!read.scenario) return desk.publish({branch, nullptr, format_problems(file, read.problems)});
     if (desk.is_outdated()) return;
     try {
-      RecordingPtr recording = record_beside(std::move(*read.scenario), *meter, [&desk] { return desk.is_outdated(); });
+      RecordingPtr recording = record_beside(std::move(*read.scenario), *meter, [&desk] { return desk.is_outdated(); }, !is_move);
       if (recording != nullptr) desk.publish({branch, std::move(recording), ""});
     } catch (const RunError& stopped) {
       desk.publish({branch, nullptr, stopped.what()});

@@ -28,7 +28,7 @@ class LabDesk {
   void pump(Model& model);
   bool is_busy() const {
     return runner_.is_pending() || seeds_.is_pending() || diagnosis_.is_busy() ||
-           reviewer_.is_busy() || wants_counterexample_;
+           reviewer_.is_busy() || caveat_finder_.is_busy() || wants_counterexample_;
   }
   bool is_running() const { return runner_.is_busy(); }
 
@@ -134,6 +134,7 @@ class LabDesk {
   bool shows_current_ = true;
   Json described_;
   std::string edits_;  // of that version
+  Duration new_fault_length_{0};
   std::vector<Check> baseline_;  // what breaks in the story as it is in the file
   std::vector<Parameter> parameters_;
   std::string problems_;
@@ -150,6 +151,9 @@ class LabDesk {
   // Threads last: they end before what they were given goes.
   std::shared_ptr<Meter> meter_;
   Latest<Ran> runner_;
+  // Stepping by hand shows no verdict, so a move does not wait for the caveats. They are found for the other tabs.
+  bool is_by_hand_ = false;
+  Latest<bool> caveat_finder_;
   Latest<SeedSearch> seeds_;
   Reviewer reviewer_;
   Diagnosis diagnosis_;

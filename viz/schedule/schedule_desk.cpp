@@ -172,7 +172,7 @@ void ScheduleDesk::follow(Model& model) {
   const bool is_new = run_ == nullptr || run_->recording != model.recording;
   const std::size_t version = lab_->branches().current();
   if (is_new) {
-    run_ = std::make_unique<const stage::Walkthrough>(model.recording, stage::Telling::story, "");
+    run_ = std::make_unique<const stage::Walkthrough>(model.recording, std::nullopt, "");
     events_ = std::make_unique<const schedule::Events>(scope());
     if (!destination_ && cursors_.contains(version)) model.set_cursor(cursors_[version]);
     follow_puzzle();

@@ -23,7 +23,7 @@ std::string Meter::words() const {
                      with_commas(events_));
 }
 
-RecordingPtr record_beside(Scenario scenario, Meter& meter, const std::function<bool()>& is_outdated) {
+RecordingPtr record_beside(Scenario scenario, Meter& meter, const std::function<bool()>& is_outdated, bool finds_caveats) {
   meter.length_ = scenario.duration.count();
   RunOptions options{.records_details = true};
   options.observers = {[&](const RunProgress& progress) {
@@ -35,7 +35,9 @@ RecordingPtr record_beside(Scenario scenario, Meter& meter, const std::function<
   }};
   Run done = run(scenario, options);
   if (done.given_up) return nullptr;
-  return std::make_shared<const Recording>(std::move(scenario), std::move(done));
+  RecordingPtr recording = std::make_shared<const Recording>(std::move(scenario), std::move(done));
+  if (finds_caveats) recording->caveats();
+  return recording;
 }
 
 bool is_cut_short(const Recording& recording) {

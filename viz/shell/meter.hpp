@@ -22,14 +22,15 @@ class Meter {
   void give_up() { gives_up_ = true; }
 
  private:
-  friend RecordingPtr record_beside(Scenario scenario, Meter& meter, const std::function<bool()>& is_outdated);
+  friend RecordingPtr record_beside(Scenario scenario, Meter& meter, const std::function<bool()>& is_outdated, bool finds_caveats);
   std::atomic<std::int64_t> at_{0}, length_{0};
   std::atomic<std::uint64_t> events_{0};
   std::atomic<bool> gives_up_{false};
 };
 
-/// Null when nobody wants it any more: the meter gave up, or `is_outdated` says so.
-RecordingPtr record_beside(Scenario scenario, Meter& meter, const std::function<bool()>& is_outdated = {});
+/// Null when nobody wants it any more: the meter gave up, or `is_outdated` says so. `finds_caveats`: at once, and not at
+/// their first use.
+RecordingPtr record_beside(Scenario scenario, Meter& meter, const std::function<bool()>& is_outdated = {}, bool finds_caveats = true);
 
 /// The run was ended before its time, since it does too much for one picture.
 bool is_cut_short(const Recording& recording);

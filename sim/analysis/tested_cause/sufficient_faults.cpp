@@ -113,10 +113,16 @@ class FaultReduction {
     const double share = static_cast<double>(until_.ns() + 1) / static_cast<double>(index_.story.end.ns() + 1);
     if (share * static_cast<double>(run_.counters.events * repetitions_min) > static_cast<double>(events_max_))
       return FaultTest::too_long;
+    if (run_.fault_occurrences) {
+      std::copy_if(run_.fault_occurrences->begin(), run_.fault_occurrences->end(), std::back_inserter(found_.all),
+                   [this](const FaultOccurrence& one) { return one.at <= until_; });
+      return FaultTest::minimal;
+    }
     const std::optional<Run> again = repeat([this](const FaultOccurrence& one) {
       found_.all.push_back(one);
       return true;
     });
+    spent_ = 0;  // so that the limit gives the same cause on both paths
     return again && has_violation_like(*again, violation_) ? FaultTest::minimal : FaultTest::not_repeatable;
   }
 

@@ -63,19 +63,24 @@ Recording::Recording(Scenario of, Run recorded)
       short_reason(told_cause ? short_text_of(run.trace, *told_cause) : ""),
       steps(told_cause ? steps_of(run.trace, story, run.violations, run.violations[*headline], *told_cause) : CauseSteps()),
       callouts(callouts_of(run, story, headline, cause)),
-      folding(folded_lanes(*this)),
-      caveats(is_whole(run) && !run.is_real ? analysis::caveats_of(scenario, run, verdict, 5 * recording_tested_events_max)
-                                            : std::vector<analysis::Caveat>()) {}
+      folding(folded_lanes(*this)) {}
+
+const std::vector<analysis::Caveat>& Recording::caveats() const {
+  std::call_once(finds_caveats_, [this] {
+    if (is_whole(run) && !run.is_real) caveats_ = analysis::caveats_of(scenario, run, verdict, 5 * recording_tested_events_max);
+  });
+  return caveats_;
+}
 
 std::vector<std::string> Recording::warnings() const {
   std::vector<std::string> sentences;
-  for (const analysis::Caveat& one : caveats)
+  for (const analysis::Caveat& one : caveats())
     if (needs_warning(one) && !one.is_intended) sentences.push_back("Warning: " + one.text + '.');
   return sentences;
 }
 
 std::string Recording::conclusion_with_warning() const {
-  if (const analysis::Caveat* opening = opening_caveat(caveats, verdict)) return opening->text + ". " + conclusion;
+  if (const analysis::Caveat* opening = opening_caveat(caveats(), verdict)) return opening->text + ". " + conclusion;
   const std::vector<std::string> all = warnings();
   return all.empty() ? conclusion : conclusion + ' ' + all.front();
 }
@@ -128,7 +133,9 @@ RecordingPtr record(Scenario scenario, const RunOptions& options) {
   RunOptions detailed = options;
   detailed.records_details = true;
   Run done = lockstep::run(scenario, detailed);
-  return std::make_shared<const Recording>(std::move(scenario), std::move(done));
+  RecordingPtr recording = std::make_shared<const Recording>(std::move(scenario), std::move(done));
+  recording->caveats();
+  return recording;
 }
 
 }  // namespace lockstep::picture

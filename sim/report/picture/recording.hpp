@@ -2,6 +2,7 @@
 #pragma once
 
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 
@@ -37,8 +38,10 @@ struct Recording {
   const CauseSteps steps;                     ///< of `told_cause`
   const std::vector<Callout> callouts;
   const Folding folding;                      ///< the lanes of the whole run: those that are alike as one, a crowd left out
-  const std::vector<analysis::Caveat> caveats;  ///< as `run` has them; none for the beginning of a run
 
+  /// As `run` has them; none for the beginning of a run. The first call repeats the run without each fault, so make it
+  /// beside the frames.
+  const std::vector<analysis::Caveat>& caveats() const;
   /// Sentences for the caveats that `conclusion` lacks and the scenario does not declare.
   std::vector<std::string> warnings() const;
   /// `conclusion` with the first of those.
@@ -50,6 +53,10 @@ struct Recording {
   const Fact& fact(std::size_t index) const { return run.trace.facts()[index]; }
   /// The last fact that has happened at `at`; 0 before the first.
   std::size_t fact_at(TrueTime at) const;
+
+ private:
+  mutable std::once_flag finds_caveats_;
+  mutable std::vector<analysis::Caveat> caveats_;
 };
 
 using RecordingPtr = std::shared_ptr<const Recording>;

@@ -185,15 +185,14 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
     for (const std::string& sentence : recording.run.test_failure->schedule) add(step.detail, sentence);
   add(step.text, recording.scene.service_summary);
   // A declared near miss is still luck, which a lesson has to say.
-  const auto warning =
-      std::find_if(recording.caveats.begin(), recording.caveats.end(), [&verdict](const analysis::Caveat& one) {
-        const bool is_luck =
-            verdict.passed() && std::count(near_miss_kinds.begin(), near_miss_kinds.end(), one.kind) > 0;
-        return is_luck || (needs_warning(one) && !one.is_intended);
-      });
-  if (warning != recording.caveats.end()) add(step.text, "Warning: " + warning->text + '.');
+  const std::vector<analysis::Caveat>& caveats = recording.caveats();
+  const auto warning = std::find_if(caveats.begin(), caveats.end(), [&verdict](const analysis::Caveat& one) {
+    const bool is_luck = verdict.passed() && std::count(near_miss_kinds.begin(), near_miss_kinds.end(), one.kind) > 0;
+    return is_luck || (needs_warning(one) && !one.is_intended);
+  });
+  if (warning != caveats.end()) add(step.text, "Warning: " + warning->text + '.');
   if (!verdict.passed()) return step;
-  if (warning != recording.caveats.end()) step.tone = Tone::plain;
+  if (warning != caveats.end()) step.tone = Tone::plain;
   if (const std::optional<StuckLock> outage = outage_of(recording)) {
     step.text = fmt::format("An outage: the lock had no holder for {}, although a client wanted it{}. {}",
                             length_text(outage->end - outage->begin),

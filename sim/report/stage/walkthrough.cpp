@@ -68,12 +68,12 @@ Moment Transition::moment_at(double progress) const {
   return now;
 }
 
-Walkthrough::Walkthrough(picture::RecordingPtr of, Telling telling, std::optional<std::string_view> plot)
+Walkthrough::Walkthrough(picture::RecordingPtr of, std::optional<Telling> telling, std::optional<std::string_view> plot)
     : recording(std::move(of)),
       cast(*recording, plot),
       log(*recording),
       snapshots(*recording, log, cast),
-      steps(steps_of(*recording, log, cast, telling)),
+      steps(telling ? steps_of(*recording, log, cast, *telling) : std::vector<Step>()),
       moments(moments_of(*recording, steps)) {}
 
 Transition Walkthrough::step_to(std::size_t moment) const {

@@ -25,8 +25,8 @@ struct Transition {
 };
 
 struct Walkthrough {
-  /// `plot`: see Cast.
-  Walkthrough(picture::RecordingPtr of, Telling telling, std::optional<std::string_view> plot = {});
+  /// `plot`: see Cast. Without `telling` there are no steps, which is enough for still().
+  Walkthrough(picture::RecordingPtr of, std::optional<Telling> telling, std::optional<std::string_view> plot = {});
   Walkthrough(const Walkthrough&) = delete;
   Walkthrough& operator=(const Walkthrough&) = delete;
 
