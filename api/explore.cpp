@@ -38,7 +38,8 @@ explore::Options search_options(const ExploreSettings& settings, const Scenario&
   if (std::error_code error; !settings.out.empty() && problems.empty()) {
     std::filesystem::create_directories(settings.out, error);
     if (error)
-      problems.push_back(fmt::format("out: cannot create the folder {}: {}", quote(settings.out), error.message()));
+      problems.push_back(
+          fmt::format("out: cannot create the folder {}: {}", quote_path(settings.out), error.message()));
   }
   api::reject(problems);
   return options;
@@ -48,7 +49,7 @@ void save_scenario(const Scenario& scenario, const std::string& path) {
   if (path.empty()) return;
   std::ofstream file(path, std::ios::binary);
   file << file_text(to_json(scenario));
-  if (!file.flush()) throw InputError("out: cannot write " + quote(path));
+  if (!file.flush()) throw InputError("out: cannot write " + quote_path(path));
 }
 
 std::string report_text(const explore::Report& report, const ExploreResult& result) {

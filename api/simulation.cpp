@@ -96,7 +96,7 @@ Simulation Simulation::load(const std::string& path, const std::string& catalogu
     const char* given = std::getenv("LOCKSTEP_CATALOGUE");
     file = story_named(path, given != nullptr && *given != '\0' ? given : catalogue);
   }
-  if (!file) throw InputError("there is no file or catalogue scenario " + quote(path));
+  if (!file) throw InputError("there is no file or catalogue scenario " + quote_path(path));
   ReadValues values = read_values_of_file(*file);
   if (!values.json || !values.problems.empty()) reject_scenario(*file, values.problems);
   return Simulation(Source{.json = std::move(*values.json), .file = *file, .base_directory = directory_of(*file)});

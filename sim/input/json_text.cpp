@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/input/limits.hpp"
+#include "sim/input/plain_text.hpp"
 #include "sim/input/scanning.hpp"
 
 namespace lockstep {
@@ -295,6 +296,8 @@ std::string pointer_to(std::string_view parent, std::size_t index) {
 }
 
 std::optional<Json> parse_json(std::string_view text, Problems& problems) {
+  const std::string decoded = measuring::utf16_as_utf8(text);  // as Windows PowerShell's ">" writes it
+  text = decoded;
   // Some editors begin a file with a byte order mark; the library skips it too, but then counts it.
   if (text.substr(0, 3) == "\xEF\xBB\xBF") text.remove_prefix(3);
   Builder builder(text, problems);

@@ -9,7 +9,10 @@ namespace {
 
 using namespace scanning;
 
-std::string from_utf16(std::string_view bytes, bool big_endian) {
+bool is_utf16(std::string_view bytes) { return bytes.starts_with("\xFE\xFF") || bytes.starts_with("\xFF\xFE"); }
+
+std::string from_utf16(std::string_view bytes) {
+  const bool big_endian = bytes.starts_with("\xFE\xFF");
   std::u16string units;
   for (std::size_t i = 0; i + 1 < bytes.size(); i += 2) {
     const auto first = static_cast<unsigned char>(bytes[i]), second = static_cast<unsigned char>(bytes[i + 1]);
@@ -70,10 +73,10 @@ std::string_view binary_format_of(std::string_view bytes) {
   return "";
 }
 
+std::string utf16_as_utf8(std::string_view bytes) { return is_utf16(bytes) ? from_utf16(bytes) : std::string(bytes); }
+
 std::string plain_text(std::string_view bytes) {
-  const bool big_endian = bytes.starts_with("\xFE\xFF");
-  if (big_endian || bytes.starts_with("\xFF\xFE")) return with_plain_spacing(from_utf16(bytes, big_endian));
-  return with_plain_spacing(bytes);
+  return is_utf16(bytes) ? with_plain_spacing(from_utf16(bytes)) : with_plain_spacing(bytes);
 }
 
 }  // namespace lockstep::measuring

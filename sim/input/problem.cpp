@@ -53,6 +53,12 @@ std::string shortened(std::string_view text, std::size_t bytes) {
 
 std::string quote(std::string_view text) { return '"' + escaped(shortened(text, shown_bytes), true) + '"'; }
 
+std::string quote_path(std::string_view path) {
+  std::size_t begin = path.size() - std::min(path.size(), 4 * shown_bytes);
+  while (begin > 0 && begin < path.size() && continues_a_character(path[begin])) ++begin;
+  return (begin > 0 ? "\"..." : "\"") + escaped(path.substr(begin), false) + '"';
+}
+
 std::string message_of(const Problem& problem) {
   std::string text;
   if (problem.expected.empty()) {

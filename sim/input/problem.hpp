@@ -29,6 +29,8 @@ std::string format_problems(std::string_view file, const std::vector<Problem>& p
 /// A piece of a file as a message may show it: in double quotes, control characters escaped (a file must not be able
 /// to write to the terminal as it likes), shortened when long.
 std::string quote(std::string_view text);
+/// The same for the name of a file, which keeps its backslashes, and its end if it is very long.
+std::string quote_path(std::string_view path);
 
 /// Collects problems. The first limits::problems are kept, the others only counted.
 class Problems {

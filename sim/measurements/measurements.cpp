@@ -89,7 +89,8 @@ MeasurementsResult read_measurements_text(std::string_view text, std::string_vie
 MeasurementsResult read_measurements_file(const std::string& path, const MeasurementOptions& options) {
   const auto unreadable = [&path] {
     const std::string reason = std::strerror(errno);
-    return no_measurements("a file of measurements", fmt::format("{}, which cannot be read ({})", quote(path), reason));
+    return no_measurements("a file of measurements",
+                           fmt::format("{}, which cannot be read ({})", quote_path(path), reason));
   };
   std::ifstream input(path, std::ios::binary);
   if (!input) return unreadable();

@@ -72,6 +72,7 @@ int check_command(const std::vector<std::string>& paths, const CommandContext& c
         (search == nullptr && values_unless_piped(file).contains("fault_model")))
       return needs_sweeps;
   bool all_sound = found.problems.empty();
+  for (const std::string& warning : found.warnings) console.err << "lockstep check: warning: " << warning << "\n";
   for (const std::string& problem : found.problems) console.err << "lockstep check: " << problem << "\n";
   for (const std::string& file : found.files) {
     const ReadResult result = read_scenario_file(file);

@@ -9,6 +9,7 @@
 
 #include "sim/check/brief_times.hpp"
 #include "sim/choose/advice_words.hpp"
+#include "sim/input/file_names.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/report/progress.hpp"
@@ -265,7 +266,7 @@ std::string sort_arguments(ChooseOptions& options) {
   // `--watch system.json`: the optional yes or no of a switch has swallowed an argument.
   for (const Setting& row : choose::job_system_settings.rows) {
     std::string& text = options.settings[std::string(row.name)];
-    if (row.type == ValueType::flag && (text.ends_with(".json") || text.find('=') != std::string::npos))
+    if (row.type == ValueType::flag && (is_json_file_name(text) || text.find('=') != std::string::npos))
       options.arguments.push_back(std::exchange(text, "yes"));
   }
   for (const std::string& argument : options.arguments) {

@@ -4,6 +4,7 @@
 #include <CLI/CLI.hpp>
 #include <ostream>
 
+#include "sim/input/file_names.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
@@ -99,11 +100,10 @@ std::optional<CompareRequest> read_request(const CompareOptions& options, const 
   }
   if (!good) return std::nullopt;
   if (!options.out.empty()) {
-    const std::size_t dot = options.out.rfind('.');
-    if (dot == std::string::npos || (options.out.substr(dot) != ".html" && options.out.substr(dot) != ".htm"))
-      return refuse("--out: expected a file that ends in .html, found " + quote(options.out));
+    if (!has_extension(options.out, ".html") && !has_extension(options.out, ".htm"))
+      return refuse("--out: expected a file that ends in .html, found " + quote_path(options.out));
     for (const ComparedSide& side : comparison.sides)
-      if (is_same_file(options.out, side.file)) return refuse("--out would overwrite " + quote(side.file));
+      if (is_same_file(options.out, side.file)) return refuse("--out would overwrite " + quote_path(side.file));
     if (const std::optional<std::string> wrong = cannot_write(options.out)) return refuse("--out: " + *wrong);
   }
   comparison.seed = parsed.options.seed.value_or(comparison.sides[0].scenario.seed);

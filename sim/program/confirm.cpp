@@ -123,7 +123,7 @@ std::optional<Scenario> read_with_lock(const std::string& file, const std::vecto
 std::optional<std::string> obstacle_to_saving(const std::string& folder, const std::string& scenario) {
   std::error_code error;
   const bool is_new = std::filesystem::create_directory(folder, error);
-  if (error) return fmt::format("--out: cannot create the folder {}: {}", quote(folder), error.message());
+  if (error) return fmt::format("--out: cannot create the folder {}: {}", quote_path(folder), error.message());
   std::optional<std::string> problem;
   for (const char* name : saved_files) {
     const std::string path = std::filesystem::path(folder) / name;

@@ -166,7 +166,7 @@ int explain_command(const ChosenFailure& chosen, const ExplainArguments& argumen
     std::error_code error;
     std::filesystem::create_directories(arguments.folder, error);
     if (error || cannot_write(arguments.folder + "/.probe"))
-      return refuse(context.console, "explain", "--save: cannot write to the folder " + quote(arguments.folder));
+      return refuse(context.console, "explain", "--save: cannot write to the folder " + quote_path(arguments.folder));
   }
   const Typed<Duration> budget = parse_typed_duration(arguments.budget.empty() ? "24h" : arguments.budget);
   if (budget.value.value_or(0s) <= 0s)

@@ -80,7 +80,7 @@ class ExploreCommand {
       if (search->result.is_cut_short && !context_.is_interrupted())
         console_.out << "The time budget ended the search.\n";
       console_.out << fmt::format("Shard {} is in {}. For the report: {} explore --merge JOURNAL...\n",
-                                  arguments_.shard, quote(arguments_.journal), program_name());
+                                  arguments_.shard, quote_path(arguments_.journal), program_name());
       status = as_expected;
     } else if (search) {
       status = report(*search);
@@ -151,7 +151,7 @@ class ExploreCommand {
     if (!arguments_.out.empty() && problems_.empty()) {
       std::filesystem::create_directories(arguments_.out, error);
       if (error || cannot_write(arguments_.out + "/.probe"))
-        problems_.push_back("--out: cannot write to the folder " + quote(arguments_.out));
+        problems_.push_back("--out: cannot write to the folder " + quote_path(arguments_.out));
     }
     std::vector<std::string> inputs = arguments_.merge;
     inputs.push_back(arguments_.path);
@@ -161,7 +161,7 @@ class ExploreCommand {
         problems_.push_back(fmt::format("{}: {}", option, *wrong));
       for (const std::string& input : inputs)
         if (!input.empty() && is_same_file(path, input))
-          problems_.push_back(fmt::format("{} would overwrite {}", option, quote(input)));
+          problems_.push_back(fmt::format("{} would overwrite {}", option, quote_path(input)));
     }
   }
 
@@ -171,11 +171,11 @@ class ExploreCommand {
     for (const std::string& path : arguments_.merge) {
       std::error_code error;
       if (std::filesystem::file_size(path, error) > bytes_max) {
-        problems_.push_back("--merge: " + quote(path) + ": " + (error ? error.message() : "larger than 256 MiB"));
+        problems_.push_back("--merge: " + quote_path(path) + ": " + (error ? error.message() : "larger than 256 MiB"));
         continue;
       }
       std::ifstream file(path, std::ios::binary);
-      shards.push_back({quote(path), std::string(std::istreambuf_iterator<char>(file), {})});
+      shards.push_back({quote_path(path), std::string(std::istreambuf_iterator<char>(file), {})});
     }
     return explore::merge_shards(shards, problems_);
   }

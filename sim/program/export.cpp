@@ -72,7 +72,7 @@ Wanted wanted_by(const ExportOptions& options) {
   } else if (!options.out.empty()) {
     const std::optional<ExportFormat> format = format_for_file(options.out);
     if (!format) {
-      wanted.error = "--out: the extension of " + quote(options.out) +
+      wanted.error = "--out: the extension of " + quote_path(options.out) +
                      " is not a known format; --format takes one of: " + list_of(format_names());
       return wanted;
     }
@@ -122,9 +122,9 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
   const std::optional<Scenario> scenario = stored ? stored->scenario : read_one_scenario(options.path, context, parsed.changes);
   if (!scenario) return bad_input;
   if (!options.out.empty() && is_same_file(options.out, scenario->file))
-    return refuse(console, "export", "--out would overwrite the scenario " + quote(options.out));
+    return refuse(console, "export", "--out would overwrite the scenario " + quote_path(options.out));
   if (!options.out.empty() && !options.real.empty() && is_same_file(options.out, options.real))
-    return refuse(console, "export", "--out would overwrite the real run " + quote(options.out));
+    return refuse(console, "export", "--out would overwrite the real run " + quote_path(options.out));
   if (wanted.format == ExportFormat::png && !context.draw_png)
     return become_viewer(context, "export", arguments_of(options), "--out timeline.svg writes the same timeline as SVG");
 

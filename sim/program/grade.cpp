@@ -74,7 +74,7 @@ class GradeCommand {
     if (has_counterexamples_)
       console_.out << (arguments_.out.empty()
                            ? "\nTo save a counterexample for each failure, add --out DIR.\n"
-                           : "\nCounterexamples, for run and view, are in " + quote(arguments_.out) + ".\n");
+                           : "\nCounterexamples, for run and view, are in " + quote_path(arguments_.out) + ".\n");
     write(arguments_.csv, gradebook_csv(rows_));
     write(arguments_.junit, gradebook_junit(*exercise, rows_));
     return finish(status_);
@@ -116,9 +116,9 @@ class GradeCommand {
       std::error_code error;
       std::filesystem::create_directories(arguments_.out, error);
       if (error || cannot_write(arguments_.out + "/.probe"))
-        problems_.push_back("--out: cannot write to the folder " + quote(arguments_.out));
+        problems_.push_back("--out: cannot write to the folder " + quote_path(arguments_.out));
       else if (std::any_of(taken.begin(), taken.end(), holds_input))
-        problems_.push_back("--out: " + quote(arguments_.out) +
+        problems_.push_back("--out: " + quote_path(arguments_.out) +
                             " holds the exercise or submissions; name another folder");
     }
     for (const auto& [option, path] : {std::pair("--csv", arguments_.csv), {"--junit", arguments_.junit}}) {
@@ -126,7 +126,8 @@ class GradeCommand {
       if (const std::optional<std::string> wrong = cannot_write(path))
         problems_.push_back(fmt::format("{}: {}", option, *wrong));
       for (const std::string& other : taken)
-        if (is_same_file(path, other)) problems_.push_back(fmt::format("{} would overwrite {}", option, quote(other)));
+        if (is_same_file(path, other))
+          problems_.push_back(fmt::format("{} would overwrite {}", option, quote_path(other)));
       taken.push_back(path);
     }
   }

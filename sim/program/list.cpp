@@ -75,7 +75,7 @@ std::vector<Entry> list_scenarios(const CommandContext& context) {
   std::vector<Entry> entries;
   const std::string catalogue = catalogue_folder(context.program_folder);
   const std::vector<Topic> topics = topics_of(catalogue);
-  if (topics.empty()) context.console.err << "lockstep list: there are no scenario files in " << quote(catalogue) << "\n";
+  if (topics.empty()) context.console.err << "lockstep list: there are no scenario files in " << quote_path(catalogue) << "\n";
   for (const Topic& topic : topics) {
     for (const std::string& file : topic.files) {
       const ReadResult result = read_scenario_file(file);

@@ -34,7 +34,7 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
   std::vector<std::string> inputs = options.journals;
   if (!options.into.empty()) {
     for (const std::string& journal : options.journals)
-      if (is_same_file(options.into, journal)) return refuse("--journal would overwrite " + quote(journal));
+      if (is_same_file(options.into, journal)) return refuse("--journal would overwrite " + quote_path(journal));
     inputs.push_back(options.into);
   }
   if (const std::optional<std::string> wrong = wrong_with(*options.output, inputs)) return refuse(*wrong);
@@ -44,7 +44,7 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
     ReadJournal read = read_journal(path);
     if (!read.content) return refuse(read.error);
     JournalContent& content = *read.content;
-    if (content.lines == 0 || !content.plan) return refuse(quote(path) + " is empty or does not exist");
+    if (content.lines == 0 || !content.plan) return refuse(quote_path(path) + " is empty or does not exist");
     if (!content.note.empty()) console.err << "lockstep merge: " << content.note << "\n";
     if (!all) {
       all = std::move(content);
@@ -52,11 +52,11 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
     }
     const std::string reasons = foreign_because(content.head, all->head);
     if (!reasons.empty())
-      return refuse(fmt::format("{} and {} are from different sweeps; as for the second, {}", quote(options.journals.front()),
-                                quote(path), reasons));
+      return refuse(fmt::format("{} and {} are from different sweeps; as for the second, {}", quote_path(options.journals.front()),
+                                quote_path(path), reasons));
     if (*content.plan != *all->plan)
       return refuse(
-          fmt::format("{} and {} are from sweeps with different options", quote(options.journals.front()), quote(path)));
+          fmt::format("{} and {} are from sweeps with different options", quote_path(options.journals.front()), quote_path(path)));
     if (all->batches.empty()) all->head = content.head;  // only batches show which checks an older version had
     for (auto& [key, batches] : content.batches) {
       std::vector<Batch>& mine = all->batches[key];
@@ -64,18 +64,18 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
     }
   }
   const std::optional<SweepPlan> plan = plan_from(*all->plan);
-  if (!plan) return refuse(quote(options.journals.front()) + " has a plan that this program cannot read");
+  if (!plan) return refuse(quote_path(options.journals.front()) + " has a plan that this program cannot read");
   if (all->point_keys.empty() && !has_same_measurements(*all, *plan))
     return refuse(fmt::format("this journal identifies its runs by the measurement files that {} names, and one of "
                               "them is missing or has changed. Restore it, and merge in the folder where the sweep ran",
-                              quote(plan->file)));
+                              quote_path(plan->file)));
   const StoredPoints made = stored_points(*all, *plan);
   for (const std::string& problem : made.problems) console.err << problem;
   if (!made.problems.empty()) return bad_input;
 
   if (!options.into.empty()) {
     const ReadJournal there = read_journal(options.into);
-    if (!there.content || there.content->lines > 0) return refuse(quote(options.into) + " already exists");
+    if (!there.content || there.content->lines > 0) return refuse(quote_path(options.into) + " already exists");
     JournalWriter writer;
     std::optional<std::string> wrong = writer.open(options.into);
     if (!wrong) wrong = writer.write_head(all->head);

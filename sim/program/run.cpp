@@ -227,7 +227,7 @@ std::optional<std::string> problem_with_ci_output(const RunCommandOptions& optio
     return "--annotations: expected \"github\", found " + quote(options.annotations);
   if (options.junit.empty()) return std::nullopt;
   for (const std::string& file : files)
-    if (is_same_file(options.junit, file)) return "--junit would overwrite the scenario " + quote(options.junit);
+    if (is_same_file(options.junit, file)) return "--junit would overwrite the scenario " + quote_path(options.junit);
   if (!options.trace.empty() && is_same_file(options.junit, options.trace)) return "--junit and --trace name the same file";
   if (const std::optional<std::string> wrong = cannot_write(options.junit)) return "--junit: " + *wrong;
   return std::nullopt;
@@ -269,6 +269,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
       found.files.insert(found.files.end(), topic.files.begin(), topic.files.end());
     }
   }
+  for (const std::string& warning : found.warnings) console.err << "lockstep run: warning: " << warning << "\n";
   for (const std::string& problem : found.problems) console.err << "lockstep run: " << problem << "\n";
   std::vector<FileError> errors;
   for (const std::string& problem : found.problems) errors.push_back({"", problem});
@@ -296,7 +297,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
       return refuse(console, "run", fmt::format("--trace takes one scenario, found {}; name the file whose trace you want",
                                          scenarios->size()));
     if (is_same_file(options.trace, scenarios->front().file))
-      return refuse(console, "run", "--trace would overwrite the scenario " + quote(options.trace));
+      return refuse(console, "run", "--trace would overwrite the scenario " + quote_path(options.trace));
     if (const std::optional<std::string> wrong = cannot_write(options.trace))
       return refuse(console, "run", "--trace: " + *wrong);
     work->format = format_for_file(options.trace).value_or(ExportFormat::jsonl);

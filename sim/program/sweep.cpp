@@ -234,7 +234,7 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
   }
   const auto refuse_journal = [&](const std::string& reason) {
     return refuse(fmt::format("the journal {} {}. Name another --journal; `lockstep merge --partial` reports this one",
-                              quote(options.journal), reason));
+                              quote_path(options.journal), reason));
   };
   if (journal.lines > 0) {
     const JournalHead head = head_of(plan, only_reports ? journal.head.version : program_version());
@@ -249,7 +249,7 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
       return refuse_journal(fmt::format("lacks runs that this sweep needs, and runs of version {} cannot be added to "
                                         "those of {}", quote(program_version()), quote(journal.head.version)));
   } else if (const std::string changed = changed_since(plan, points, schedule); !changed.empty()) {
-    return refuse("the journal " + quote(options.journal) + " cannot be used: " + changed);
+    return refuse("the journal " + quote_path(options.journal) + " cannot be used: " + changed);
   }
   if (writer.is_open()) {
     if (!journal.note.empty()) console.err << "lockstep sweep: " << journal.note << "\n";
@@ -324,7 +324,7 @@ std::optional<std::string> wrong_with_files(const SweepOptions& options, std::ve
   if (is_folder && !(options.output->runs_csv.empty() && options.output->acquires_csv.empty()))
     return "--runs-csv and --acquires-csv are for one experiment: name its file";
   if (!options.journal.empty()) {
-    if (is_same_file(options.journal, inputs.front())) return "--journal would overwrite the scenario " + quote(inputs.front());
+    if (is_same_file(options.journal, inputs.front())) return "--journal would overwrite the scenario " + quote_path(inputs.front());
     inputs.push_back(options.journal);
   }
   return wrong_with(*options.output, inputs);
@@ -345,6 +345,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   const std::optional<SweepRequest> request = read_request(options, context, jobs);
   if (!request) return bad_input;
   const FoundFiles found = find_scenarios(options.paths, context.program_folder);
+  for (const std::string& warning : found.warnings) console.err << "lockstep: warning: " << warning << "\n";
   for (const std::string& problem : found.problems) console.err << "lockstep: " << problem << "\n";
   if (!found.problems.empty()) return bad_input;
   std::error_code error;

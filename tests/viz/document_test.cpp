@@ -73,6 +73,18 @@ TEST_CASE("documents: a changed Lua file is reported by its own name, after the 
   CHECK(title_of(user.model()) == "Week 5: the paused holder");
 }
 
+TEST_CASE("documents: a file in UTF-16 is saved with the edit, and an export's notice names its folder") {
+  std::string wide = "\xFF\xFE";
+  for (const char c : std::string_view(lecture_text)) wide += {c, '\0'};
+  enter_authors_folder(wide);
+  Author user;
+  user.set_ttl("7s");
+  user.key("Ctrl+S");
+  CHECK(values_on_disk("lecture.json") == Json::parse(with_replaced(lecture_text, "10s", "7s")));
+  user.act("export.svg");
+  CHECK(user.model().notice == "saved " + std::filesystem::absolute("lecture.svg").string());
+}
+
 TEST_CASE("documents: the tour waits for the answer to a question") {
   enter_authors_folder();
   Author user;

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "sim/input/limits.hpp"
+#include "sim/input/plain_text.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/user_lock.hpp"
@@ -77,7 +78,7 @@ Document read_document(const std::string& path) {
   document.files = files_of_scenario({path, *bytes}, {});
   if (is_lua_file_name(path)) return document;
   document.source = absolute_path(path);
-  document.text = *bytes;
+  document.text = measuring::utf16_as_utf8(*bytes);
   document.values = values_in_text(*bytes);
   use_lock_command(document.values);
   embed_lua_files(document.values, directory_of(path));

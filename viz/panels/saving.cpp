@@ -1,4 +1,5 @@
 // What the lab saves besides its scenario: the view, a draft, a link, a page. Text only; whoever may touch files writes it.
+#include "sim/input/plain_text.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "viz/document/disk.hpp"
@@ -85,7 +86,8 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab, bool is
 void save_view(Model& model, const LabDesk& lab, const std::string& file) {
   // Changes would be applied to the file as it is when the view is opened, and Save may have made them already.
   const Document& document = model.document;
-  const bool has_lost_original = !document.source.empty() && bytes_of_file(document.source) != document.text;
+  const bool has_lost_original =
+      !document.source.empty() && measuring::utf16_as_utf8(bytes_of_file(document.source).value_or("")) != document.text;
   const bool may_lose_original = model.has_unsaved_edits && is_same_path(document.path, document.source);
   if (const std::optional<ViewFile> view = view_of(model, lab, has_lost_original || may_lose_original))
     model.export_file(export_path(model, file, ".view.json"), text_of(*view));

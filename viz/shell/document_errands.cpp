@@ -72,7 +72,9 @@ void Errands::write(WriteRequest request, const Fingerprints& agreed) {
     model.failed_write = {failure, !is_export};
     return;
   }
-  model.notice = saved_notice_ = "saved " + path + (request.note.empty() ? "" : "; " + request.note);
+  // Nobody chose the folder of an export, and after a double click nobody knows the current one.
+  const std::string shown = is_export && model.edits_in_place() ? absolute_path(path) : path;
+  model.notice = saved_notice_ = "saved " + shown + (request.note.empty() ? "" : "; " + request.note);
   if (!is_export || !model.failed_write.leaves_edits_unsaved) model.failed_write = {};
   if (on_saved) on_saved(path);
   if (is_export) return;

@@ -9,6 +9,7 @@
 
 #include "sim/analysis/contract/suite.hpp"
 #include "sim/confirm/record/stored_run.hpp"
+#include "sim/input/file_names.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
 #include "sim/scenario/format/reader.hpp"
@@ -52,7 +53,8 @@ ReadResult read_scenario_of_lock(const std::string& path) {
 }
 
 bool is_for_choose(const std::string& path, bool is_shown) {
-  if (choose::has_form_link(path) || path.ends_with(".csv") || path.ends_with(".tsv") || path.ends_with(".log")) return true;
+  if (choose::has_form_link(path) || has_extension(path, ".csv") || has_extension(path, ".tsv") || has_extension(path, ".log"))
+    return true;
   return is_shown && path != new_scenario_path && link_in(path).empty() && view_text(path).empty() && !read_scenario_file(path).scenario;
 }
 
@@ -297,7 +299,7 @@ void Errands::list_folder(const std::string& path) {
     const std::string name = file->path().filename().string();
     std::error_code unreadable;
     const bool is_folder = file->is_directory(unreadable);
-    if (!name.starts_with('.') && (is_folder || name.ends_with(".json") || name.ends_with(".jsonl") || is_lua_file_name(name)))
+    if (!name.starts_with('.') && (is_folder || is_json_file_name(name) || has_extension(name, ".jsonl") || is_lua_file_name(name)))
       entries.push_back({name, file->path().string(), is_folder});
     if (entries.size() == entries_max) break;
   }

@@ -5,6 +5,7 @@
 #include <optional>
 #include <sstream>
 
+#include "sim/input/file_names.hpp"
 #include "sim/kernel/ascii.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
 #include "viz/lab/background.hpp"
@@ -188,7 +189,7 @@ std::vector<Offer> file_offers(const Model& model) {
 std::vector<Offer> save_offers(const Model& model) {
   std::string name = model.palette_text;
   if (name.empty()) return {};
-  if (!name.ends_with(".json")) name += ".json";
+  if (!is_json_file_name(name)) name += ".json";
   const bool exists = (has_threads && name == model.shown_path) ||
                       std::any_of(model.folder_entries.begin(), model.folder_entries.end(),
                                   [&](const FolderEntry& entry) { return entry.name == name; });

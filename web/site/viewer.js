@@ -173,8 +173,8 @@ async function upload(files) {
       return;
     }
   }
-  const named = (/** @type {string} */ ending) => files.find((file) => file.name.endsWith(ending) && !file.name.endsWith(".fixes.json"));
-  program.ccall("page_open_file", null, ["string"], [(named(".view.json") ?? named(".json") ?? files[0]).name]);
+  const named = (/** @type {RegExp} */ ending) => files.find((file) => ending.test(file.name) && !file.name.endsWith(".fixes.json"));
+  program.ccall("page_open_file", null, ["string"], [(named(/\.view\.json$/i) ?? named(/\.json(\.txt)?$/i) ?? files[0]).name]);
   requestFrames();
 }
 

@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "sim/input/file_names.hpp"
 #include "sim/input/limits.hpp"
 #include "sim/scenario/format/reader.hpp"
 
@@ -123,7 +124,7 @@ std::optional<Form> form_of_file(const std::string& path) {
 
 /// Of a JSON file that is neither a system file nor the result of a query.
 std::string problems_of_json(const std::string& path) {
-  if (!path.ends_with(".json")) return "";
+  if (!is_json_file_name(path)) return "";
   ReadValues read = read_values_of_file(path);
   if (read.json && read.json->contains("data")) return "";
   if (read.json && read.problems.empty()) read.problems = read_system_in(*read.json, directory_of(path)).problems;

@@ -330,8 +330,7 @@ std::string load(const std::string& path, std::string& bytes) {
   if (bytes.size() > file_bytes_max) return fmt::format("is larger than {} MiB, the limit", file_bytes_max >> 20);
   if (const std::string_view format = measuring::binary_format_of(bytes); !format.empty())
     return fmt::format("is {}", format.substr(0, format.find(';')));
-  // Only UTF-16 is converted: this also changes the spaces in names.
-  if (bytes.starts_with("\xFF\xFE") || bytes.starts_with("\xFE\xFF")) bytes = measuring::plain_text(bytes);
+  bytes = measuring::utf16_as_utf8(bytes);
   return "";
 }
 

@@ -78,6 +78,8 @@ std::string replace_process(std::vector<std::string> arguments) {
 void on_interrupt(void (*handler)(int)) { std::signal(SIGINT, handler); }
 
 bool is_terminal(std::FILE* stream) {
+  // Wine's console accepts the mode below, but prints the sequences.
+  if (GetProcAddress(GetModuleHandleW(L"ntdll.dll"), "wine_get_version") != nullptr) return false;
   HANDLE console = GetStdHandle(stream == stdout ? STD_OUTPUT_HANDLE : STD_ERROR_HANDLE);
   DWORD mode = 0;
   return GetConsoleMode(console, &mode) != 0 && SetConsoleMode(console, mode | ENABLE_VIRTUAL_TERMINAL_PROCESSING) != 0;

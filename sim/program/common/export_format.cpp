@@ -1,5 +1,6 @@
 #include <array>
 
+#include "sim/input/file_names.hpp"
 #include "sim/program/common/export_run.hpp"
 
 namespace lockstep {
@@ -29,11 +30,8 @@ std::optional<ExportFormat> format_named(std::string_view name) {
 }
 
 std::optional<ExportFormat> format_for_file(std::string_view path) {
-  for (std::size_t i = 0; i < export_formats.size(); ++i) {
-    const std::string_view ending = export_formats[i].ending;
-    if (path.size() > ending.size() && path.substr(path.size() - ending.size()) == ending)
-      return static_cast<ExportFormat>(i);
-  }
+  for (std::size_t i = 0; i < export_formats.size(); ++i)
+    if (has_extension(path, export_formats[i].ending)) return static_cast<ExportFormat>(i);
   return std::nullopt;
 }
 

@@ -44,7 +44,7 @@ std::string unfinished_name(const std::string& target) { return fmt::format("{}.
 
 std::optional<std::string> write_file(const std::string& path, std::string_view content) {
   std::error_code error;
-  const auto failed = [&](const std::string& why) { return "cannot write " + quote(path) + ": " + why; };
+  const auto failed = [&](const std::string& why) { return "cannot write " + quote_path(path) + ": " + why; };
   if (fs::is_directory(path, error)) return failed("it is a folder");
   if (fs::exists(path, error) && !fs::is_regular_file(path, error)) {
     if (const std::optional<std::string> why = write_directly(path, content)) return failed(*why);
@@ -67,7 +67,7 @@ std::optional<std::string> write_file(const std::string& path, std::string_view 
 
 std::optional<std::string> cannot_write(const std::string& path) {
   std::error_code error;
-  const auto wrong = [&](const std::string& why) { return "cannot write " + quote(path) + ": " + why; };
+  const auto wrong = [&](const std::string& why) { return "cannot write " + quote_path(path) + ": " + why; };
   if (fs::is_directory(path, error)) return wrong("it is a folder");
   if (fs::exists(path, error) && !fs::is_regular_file(path, error)) return std::nullopt;  // a pipe or a device
   const std::string target = fs::is_symlink(fs::symlink_status(path, error)) ? target_of_link(path) : path;

@@ -10,6 +10,7 @@
 #include <iostream>
 #include <new>
 
+#include "sim/input/file_names.hpp"
 #include "sim/platform/system.hpp"
 #include "sim/program/common/command_line.hpp"
 #include "sim/program/common/exit_status.hpp"
@@ -57,7 +58,7 @@ int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> command
   int status = lockstep::defect;
   try {
     std::vector<std::string> arguments(argv + 1, argv + argc);
-    if (platform::has_own_console() && (argc == 1 || (argc == 2 && arguments[0].ends_with(".json"))))
+    if (platform::has_own_console() && (argc == 1 || (argc == 2 && is_json_file_name(arguments[0]))))
       arguments.insert(arguments.begin(), "view");  // a double click, or a file that was dropped on the program
     if (is_installed() && arguments.size() > 1) find_if_shipped(arguments[1]);
     status = lockstep::run_command_line(arguments, {.console = console,

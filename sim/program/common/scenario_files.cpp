@@ -3,9 +3,13 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 #include <ostream>
 
 #include "compat/command_line.hpp"
+#include "sim/input/file_names.hpp"
+#include "sim/input/plain_text.hpp"
+#include "sim/input/scanning.hpp"
 #include "sim/platform/files.hpp"
 #include "sim/report/table.hpp"
 #include "sim/scenario/format/catalogue.hpp"
@@ -52,14 +56,24 @@ std::string stories_with(const std::string& word, const std::string& program_fol
 
 std::string not_there(const std::string& path, const std::string& program_folder) {
   if (const std::string stories = stories_with(path, program_folder); !stories.empty())
-    return "which scenario about " + quote(path) + "?" + stories;
+    return "which scenario about " + quote_path(path) + "?" + stories;
   std::vector<std::string> names;
   for (const std::string& file : scenarios_below(catalogue_folder(program_folder)).files)
     names.push_back(stem_of(file));
-  std::string sentence = "there is no file, folder or catalogue scenario " + quote(path);
+  std::string sentence = "there is no file, folder or catalogue scenario " + quote_path(path);
   if (const std::optional<std::string> meant = suggest(stem_of(path), names))
     sentence += "; did you mean \"" + *meant + "\"?";
   return sentence;
+}
+
+/// JSON under a name that an editor has proposed. Backups, traces and journals have other names.
+bool may_be_scenario(const std::string& file) {
+  if (has_extension(file, ".jsonc") || has_extension(file, ".json5")) return true;
+  if (!has_extension(file, ".txt") && fs::path(file).has_extension()) return false;
+  std::string start(256, '\0');
+  start.resize(static_cast<std::size_t>(std::ifstream(file, std::ios::binary).read(start.data(), std::ssize(start)).gcount()));
+  const std::string text = measuring::plain_text(start);
+  return scanning::stripped(text).starts_with('{') || text.starts_with("//");
 }
 
 ReadValues values_after_changes(const std::string& file, const std::vector<Change>& changes) {
@@ -94,11 +108,14 @@ FoundFiles find_scenarios(const std::vector<std::string>& paths, const std::stri
     if (fs::is_directory(path, error)) {
       const ScenarioListing listing = scenarios_below(path);
       if (!listing.error.empty()) {
-        found.problems.push_back("cannot read the folder " + quote(path) + ": " + listing.error);
+        found.problems.push_back("cannot read the folder " + quote_path(path) + ": " + listing.error);
       } else if (listing.files.empty()) {
-        found.problems.push_back("there are no scenario files (*.json) in " + quote(path));
+        found.problems.push_back("there are no scenario files (*.json) in " + quote_path(path));
       }
       found.files.insert(found.files.end(), listing.files.begin(), listing.files.end());
+      for (const std::string& other : listing.others)
+        if (may_be_scenario(other))
+          found.warnings.push_back(quote_path(other) + " is left out, since its name does not end in .json");
     } else if (fs::exists(path, error)) {
       found.files.push_back(path);
     } else if (const std::optional<std::string> file = story_named(path, catalogue_folder(program_folder))) {
@@ -150,7 +167,7 @@ std::optional<std::string> find_one_scenario(const std::string& path, const Comm
   FoundFiles found;
   std::error_code error;
   if (fs::is_directory(path, error)) {
-    found.problems.push_back(quote(path) + " is a folder; this command takes one scenario file");
+    found.problems.push_back(quote_path(path) + " is a folder; this command takes one scenario file");
   } else {
     found = find_scenarios({path}, context.program_folder);
   }

@@ -20,6 +20,7 @@ void set_default_catalogue(std::string folder);
 struct FoundFiles {
   std::vector<std::string> files;     ///< in the order of the arguments; those of a folder sorted by name
   std::vector<std::string> problems;  ///< one sentence each
+  std::vector<std::string> warnings{};  ///< likewise, of files in a folder that are left out but may be scenarios
 };
 
 /// Every scenario file that `paths` mean; without any, the whole catalogue. A folder means all *.json in it and

@@ -7,6 +7,7 @@
 #include <array>
 #include <ostream>
 
+#include "sim/input/file_names.hpp"
 #include "sim/program/common/export_run.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/input/problem.hpp"
@@ -27,8 +28,7 @@ std::optional<Format> format_of(std::string_view path) {
   constexpr std::array<std::pair<std::string_view, Format>, 5> endings = {
       {{".csv", Format::csv}, {".jsonl", Format::jsonl}, {".html", Format::html}, {".htm", Format::html}, {".svg", Format::svg}}};
   for (const auto& ending : endings)
-    if (path.size() > ending.first.size() && path.substr(path.size() - ending.first.size()) == ending.first)
-      return ending.second;
+    if (has_extension(path, ending.first)) return ending.second;
   return std::nullopt;
 }
 
@@ -81,11 +81,11 @@ std::optional<std::string> wrong_with(const SweepOutput& output, const std::vect
   for (std::size_t i = 0; i < output.files.size(); ++i) {
     const std::string& file = output.files[i];
     if (!format_of(file))
-      return fmt::format("--out: expected a file that ends in .svg, .csv, .jsonl or .html, found {}", quote(file));
+      return fmt::format("--out: expected a file that ends in .svg, .csv, .jsonl or .html, found {}", quote_path(file));
     for (const std::string& input : inputs)
-      if (is_same_file(file, input)) return "--out would overwrite " + quote(input);
+      if (is_same_file(file, input)) return "--out would overwrite " + quote_path(input);
     for (std::size_t j = 0; j < i; ++j)
-      if (is_same_file(file, output.files[j])) return "--out names " + quote(file) + " twice";
+      if (is_same_file(file, output.files[j])) return "--out names " + quote_path(file) + " twice";
     if (std::optional<std::string> wrong = cannot_write(file)) return "--out: " + *wrong;
   }
   std::vector<std::string> taken = inputs;
@@ -93,7 +93,7 @@ std::optional<std::string> wrong_with(const SweepOutput& output, const std::vect
   for (const auto& [flag, file] : {std::pair("--junit", output.junit), {"--runs-csv", output.runs_csv}, {"--acquires-csv", output.acquires_csv}}) {
     if (file.empty()) continue;
     for (const std::string& other : taken)
-      if (is_same_file(file, other)) return fmt::format("{} would overwrite {}", flag, quote(other));
+      if (is_same_file(file, other)) return fmt::format("{} would overwrite {}", flag, quote_path(other));
     if (std::optional<std::string> wrong = cannot_write(file)) return fmt::format("{}: {}", flag, *wrong);
     taken.push_back(file);
   }
@@ -107,7 +107,7 @@ static std::optional<std::string> write_rows(const std::string& file, CsvRows ro
   for (const PointFigures& point : report.figures) runs += static_cast<std::size_t>(point.runs);
   Progress progress(console.err, shows_progress, runs, "runs for " + plain(file));
   const RowsCsv csv = rows_csv(report, rows, default_jobs(), {.progress = [&progress](std::size_t done) { progress.show(done); }});
-  return csv.error.empty() ? write_file(file, csv.text) : "cannot write " + quote(file) + ": " + csv.error;
+  return csv.error.empty() ? write_file(file, csv.text) : "cannot write " + quote_path(file) + ": " + csv.error;
 }
 
 std::optional<std::string> publish(const SweepOutput& output, const SweepReport& report, const Console& console) {

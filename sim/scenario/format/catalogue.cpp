@@ -3,21 +3,13 @@
 #include <algorithm>
 #include <filesystem>
 
+#include "sim/input/file_names.hpp"
 #include "sim/scenario/format/reader.hpp"
 
 namespace lockstep {
 namespace {
 
 namespace fs = std::filesystem;
-
-bool ends_with(const std::string& text, std::string_view suffix) {
-  return text.size() >= suffix.size() && text.compare(text.size() - suffix.size(), suffix.size(), suffix) == 0;
-}
-
-bool is_scenario_file(const fs::path& path) {
-  const std::string name = path.filename().string();
-  return name.front() != '.' && ends_with(name, ".json") && !ends_with(name, ".schema.json");
-}
 
 // As a reader counts: 9-redis-cluster before 10-etcd.
 bool comes_before(const std::string& a, const std::string& b) {
@@ -37,13 +29,15 @@ ScenarioListing scenarios_below(const std::string& folder) {
   fs::recursive_directory_iterator entry(folder, error);
   for (; !error && entry != fs::recursive_directory_iterator(); entry.increment(error)) {
     const std::string name = entry->path().filename().string();
-    if (entry->is_directory(error) && !name.empty() && name.front() == '.') entry.disable_recursion_pending();
-    if (entry->is_regular_file(error) && is_scenario_file(entry->path()))
-      listing.files.push_back(entry->path().string());
+    if (name.starts_with('.'))
+      entry.disable_recursion_pending();
+    else if (entry->is_regular_file(error) && !has_extension(name, ".schema.json"))
+      (is_json_file_name(name) ? listing.files : listing.others).push_back(entry->path().string());
     error.clear();  // of a file that vanished meanwhile
   }
   if (error) listing.error = error.message();
   std::sort(listing.files.begin(), listing.files.end(), comes_before);
+  std::sort(listing.others.begin(), listing.others.end(), comes_before);
   return listing;
 }
 

@@ -44,7 +44,7 @@ std::optional<LuaSource> read_lua_source(const Json& algorithm, const std::strin
   if (names_lua_file(lua)) {
     const auto& path = lua.get_ref<const std::string&>();
     std::optional<std::string> text = text_of_lua_file(lua, base_directory);
-    if (!text) return refuse("a Lua file", quote(path) + ", which cannot be read");
+    if (!text) return refuse("a Lua file", quote_path(path) + ", which cannot be read");
     source = {std::filesystem::path(path).filename().string(), std::move(*text)};
   } else if (lua.is_string()) {
     source.text = lua.get<std::string>();

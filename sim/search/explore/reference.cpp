@@ -3,6 +3,7 @@
 
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
+#include "sim/input/file_names.hpp"
 #include "sim/input/suggestion.hpp"
 #include "sim/scenario/format/algorithm_options.hpp"
 #include "sim/scenario/format/reader.hpp"
@@ -68,7 +69,7 @@ std::vector<std::string> choose_reference(const std::string& name, const Scenari
   options.compares = name != "none";
   if (name.empty() || name == "none") return {};
   LockOptions lock;
-  if (name.ends_with(".lua")) {
+  if (has_extension(name, ".lua")) {
     Problems problems;
     const std::optional<Algorithm> row = row_of_lua_file(name, problems);
     if (!row) return {format_problems(name, problems.take())};

@@ -144,20 +144,20 @@ ReadJournal read_journal(const std::string& path) {
   struct stat status {};
   if (stat(path.c_str(), &status) != 0) {
     if (errno == ENOENT) return {content, ""};
-    return {std::nullopt, "cannot read the journal " + quote(path) + ": " + why()};
+    return {std::nullopt, "cannot read the journal " + quote_path(path) + ": " + why()};
   }
-  if (!S_ISREG(status.st_mode)) return {std::nullopt, "the journal " + quote(path) + " is not a regular file"};
+  if (!S_ISREG(status.st_mode)) return {std::nullopt, "the journal " + quote_path(path) + " is not a regular file"};
   std::ifstream file(path, std::ios::binary);
   std::ostringstream buffer;
   buffer << file.rdbuf();
   if (!file) {
     if (status.st_size == 0) return {content, ""};
-    return {std::nullopt, "cannot read the journal " + quote(path)};
+    return {std::nullopt, "cannot read the journal " + quote_path(path)};
   }
   const std::string text = buffer.str();
 
   const auto fail = [&path](std::size_t line, std::string_view what) {
-    return ReadJournal{std::nullopt, fmt::format("{}, line {}: {}; the journal cannot be used", quote(path), line, what)};
+    return ReadJournal{std::nullopt, fmt::format("{}, line {}: {}; the journal cannot be used", quote_path(path), line, what)};
   };
   Json stored_head;
   CheckNumbers check_numbers;
@@ -172,7 +172,7 @@ ReadJournal read_journal(const std::string& path) {
       // A first line that is not the beginning of a head is rather another kind of file than a torn journal.
       if (is_last && (number > 1 || (end == std::string::npos && is_begin_of_head(line)))) {
         content.note =
-            fmt::format("{}: the last line is torn ({} bytes) and was dropped", quote(path), text.size() - at);
+            fmt::format("{}: the last line is torn ({} bytes) and was dropped", quote_path(path), text.size() - at);
         break;
       }
       return fail(number, number == 1 ? "not a sweep journal" : "damaged (its checksum is wrong)");
@@ -219,15 +219,15 @@ std::optional<std::string> JournalWriter::open(const std::string& path) {
   path_ = path;
   file_ = platform::open_for_exclusive_append(path);
   if (file_ >= 0) return std::nullopt;
-  if (errno != EWOULDBLOCK) return "cannot write the journal " + quote(path) + ": " + why();
-  return "another sweep is writing the journal " + quote(path);
+  if (errno != EWOULDBLOCK) return "cannot write the journal " + quote_path(path) + ": " + why();
+  return "another sweep is writing the journal " + quote_path(path);
 }
 
 std::optional<std::string> JournalWriter::cut_to(std::uint64_t bytes) {
   struct stat status {};
   if (::fstat(file_, &status) == 0 && status.st_size > static_cast<off_t>(bytes) &&
       ::ftruncate(file_, static_cast<off_t>(bytes)) != 0)
-    return "cannot write the journal " + quote(path_) + ": " + why();
+    return "cannot write the journal " + quote_path(path_) + ": " + why();
   return std::nullopt;
 }
 
@@ -237,7 +237,7 @@ std::optional<std::string> JournalWriter::append(const Json& entry) {
   while (written < line.size()) {
     const ssize_t now = ::write(file_, line.data() + written, static_cast<unsigned>(line.size() - written));
     if (now < 0 && errno == EINTR) continue;
-    if (now < 0) return "cannot write the journal " + quote(path_) + ": " + why();
+    if (now < 0) return "cannot write the journal " + quote_path(path_) + ": " + why();
     written += static_cast<std::size_t>(now);
   }
   return std::nullopt;

@@ -143,7 +143,7 @@ class RosterReader {
   /// An archive with a single answer is one student's.
   void add_zip(const std::string& path, const std::string& prefix, bool is_one_of_several) {
     Unpacked unpacked = unpack_file(path, class_archive_limits);
-    if (!unpacked.problem.empty()) return problems_.push_back(quote(path) + ": " + unpacked.problem);
+    if (!unpacked.problem.empty()) return problems_.push_back(quote_path(path) + ": " + unpacked.problem);
     const std::string name = fs::path(path).stem().string();
     if (unpacked.files.empty() && is_one_of_several)
       return roster_.students.push_back({name, {.path = path, .problem = "the archive is empty"}});

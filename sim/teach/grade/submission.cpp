@@ -6,9 +6,9 @@
 #include <map>
 #include <set>
 
+#include "sim/input/file_names.hpp"
 #include "sim/input/limits.hpp"
 #include "sim/input/plain_text.hpp"
-#include "sim/scenario/format/lua_file_name.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/user_lock.hpp"
 #include "sim/scenario/format/write.hpp"
@@ -88,13 +88,12 @@ std::string without_fence(std::string text) {
 Submission from_text(const Exercise& exercise, const std::string& text, const std::string& path) {
   const std::size_t begin = text.find_first_not_of(" \t\n");
   if (begin == std::string::npos) return unreadable("the file is empty");
-  const std::string extension = fs::path(path).extension().string();
-  if (is_lua_file_name(extension) || path.ends_with(".lua.txt")) return from_lua(exercise, text, path);
+  if (has_extension(path, ".lua") || has_extension(path, ".lua.txt")) return from_lua(exercise, text, path);
   if (text[begin] != '{' && has_link(text)) {
     DecodedLink link = decode_link(text);
     return link.view ? from_view(exercise, *link.view, path) : unreadable(std::move(link.problem));
   }
-  if (text[begin] != '{' && extension != ".json")
+  if (text[begin] != '{' && !is_json_file_name(path))
     return unreadable("expected a scenario, a view file, a link, or a Lua lock in a file named *.lua");
   Problems problems;
   std::optional<Json> json = parse_json(text, problems);
@@ -122,7 +121,7 @@ std::vector<SubmissionFile> find_submissions(const std::vector<std::string>& pat
     else if (fs::exists(status))
       found.push_back({fs::path(path).stem().string(), path});
     else
-      problems.push_back("there is no file or folder " + quote(path));
+      problems.push_back("there is no file or folder " + quote_path(path));
   }
   std::set<std::string> seen;
   std::erase_if(found, [&seen](const SubmissionFile& file) { return !seen.insert(file.path).second; });

@@ -1,0 +1,41 @@
+# Files as Windows saves them give the clean file's result, and a folder leaves out no scenario silently.
+. "$(dirname "$0")/support.sh"
+rm -rf folder
+mkdir folder
+write_stories
+cp calm.json folder/
+
+for name in LOUD.JSON notepad.json.txt; do
+  cp disappointed.json "folder/$name"
+  status 1 "$lockstep" run folder
+  says out "${name%%.*}"
+  rm "folder/$name"
+done
+
+for name in typed.txt commented.jsonc bare calm.json.bak; do cp disappointed.json "folder/$name"; done
+echo 'What these scenarios show' >folder/README.txt
+for command in run check 'sweep --runs 2'; do
+  # shellcheck disable=SC2086 # a list of words
+  status 0 "$lockstep" $command folder
+  for name in typed.txt commented.jsonc bare; do says err "folder/$name\" is left out"; done
+  if grep -e README -e bak err; then fail "$command warns of a file that is no scenario, or of a backup"; fi
+done
+
+sed 's/A calm day/Тихий день 🔒/' calm.json >titled.json
+"$lockstep" run titled.json --json >expected
+says expected 'Тихий день 🔒'
+mv titled.json clean
+for encoding in UTF-16LE UTF-16BE; do
+  { printf '\357\273\277' && cat clean; } | iconv -f UTF-8 -t $encoding >titled.json
+  "$lockstep" run titled.json --json | cmp - expected || fail "$encoding gives another result"
+done
+
+status 0 "$lockstep" export calm.json --out FIGURE.SVG
+says FIGURE.SVG '<svg'
+status 0 "$lockstep" sweep calm.json --runs 2 --out TABLE.CSV --out Chart.Svg
+says Chart.Svg '<svg'
+says TABLE.CSV ','
+
+path='C:\Users\vera\Documents\Distributed systems\Week 5\The paused holder\missing.json'
+status 2 "$lockstep" run "$path"
+says err "\"$path\""
