@@ -41,6 +41,13 @@ std::vector<std::size_t> lines_of_call_in_view(const schedule::Listing& call, st
   return shown;
 }
 
+/// A text's size, and the width at which to wrap it. That is 0 if it fits, since Dear ImGui wraps slowly.
+std::pair<ImVec2, float> wrapped_size(ImFont& font, float size, const std::string& text, float wide) {
+  const ImVec2 unwrapped = font.CalcTextSizeA(size, FLT_MAX, 0, text.c_str());
+  if (unwrapped.x <= wide) return {unwrapped, 0.0F};
+  return {font.CalcTextSizeA(size, FLT_MAX, wide, text.c_str()), wide};
+}
+
 /// Each value follows its line, or stands below it if both do not fit.
 void draw_open_call(Ui& ui, const schedule::Listing& call, std::size_t code_lines_max, Colour colour) {
   const std::vector<std::size_t> shown = lines_of_call_in_view(call, code_lines_max);
@@ -55,15 +62,15 @@ void draw_open_call(Ui& ui, const schedule::Listing& call, std::size_t code_line
   float y = top.y;
   for (const std::size_t i : shown) {
     const std::string text = ui.fonts.drawable(call.lines[i]), value = ui.fonts.drawable(call.values[i]);
-    const ImVec2 left = mono->CalcTextSizeA(size, FLT_MAX, wide, text.c_str());
-    const ImVec2 right = strong->CalcTextSizeA(value_size, FLT_MAX, wide - gap, value.c_str());
+    const auto [left, left_wrap] = wrapped_size(*mono, size, text, wide);
+    const auto [right, right_wrap] = wrapped_size(*strong, value_size, value, wide - gap);
     const float below = value.empty() || left.x + gap + right.x <= wide ? 0 : left.y;
     const float high = std::max(left.y, below + right.y);
     if (static_cast<int>(i) + 1 == call.current)
       list.AddRectFilled({top.x, y}, {top.x + wide, y + high}, packed(ui.look.fill(colour)));
-    list.AddText(mono, size, {top.x, y}, packed(ui.look.ink), text.c_str(), nullptr, wide);
+    list.AddText(mono, size, {top.x, y}, packed(ui.look.ink), text.c_str(), nullptr, left_wrap);
     list.AddText(strong, value_size, {top.x + gap + (below > 0 ? 0 : left.x), y + below}, packed(ui.look.ink),
-                 value.c_str(), nullptr, wide - gap);
+                 value.c_str(), nullptr, right_wrap);
     y += high;
   }
   ImGui::Dummy({wide, y - top.y});
@@ -88,11 +95,12 @@ void draw_listing(Ui& ui, const schedule::Listing& listing, std::size_t code_lin
   const auto [first, end] = lines_in_view(listing, code_lines_max);
   for (std::size_t i = first; i < end; ++i) {
     const std::string text = ui.fonts.drawable(listing.lines[i].substr(0, line_bytes_max));
-    const float high = ImGui::GetFont()->CalcTextSizeA(size, FLT_MAX, room, text.c_str()).y;
+    const auto [extent, wrap] = wrapped_size(*ImGui::GetFont(), size, text, room);
+    const float high = extent.y;
     if (static_cast<int>(i) + 1 == listing.current)
       list.AddRectFilled({top.x, y}, {top.x + wide, y + high}, packed(ui.look.fill(colour)));
     list.AddText(ImGui::GetFont(), size, {top.x, y}, packed(ui.look.quiet), fmt::format("{:2}", i + 1).c_str());
-    list.AddText(ImGui::GetFont(), size, {top.x + margin, y}, packed(ui.look.ink), text.c_str(), nullptr, room);
+    list.AddText(ImGui::GetFont(), size, {top.x + margin, y}, packed(ui.look.ink), text.c_str(), nullptr, wrap);
     y += high;
   }
   ImGui::Dummy({wide, y - top.y});
