@@ -9,7 +9,7 @@ namespace lockstep {
 
 /// In any case: "A.SVG" has the extension ".svg".
 inline bool has_extension(std::string_view path, std::string_view extension) {
-  return path.size() >= extension.size() && equal_ignoring_case(path.substr(path.size() - extension.size()), extension);
+  return path.size() > extension.size() && equal_ignoring_case(path.substr(path.size() - extension.size()), extension);
 }
 
 /// Notepad appends ".txt" to a name, and Explorer then hides that.

@@ -14,9 +14,8 @@ done
 
 for name in typed.txt commented.jsonc bare calm.json.bak; do cp disappointed.json "folder/$name"; done
 echo 'What these scenarios show' >folder/README.txt
-for command in run check 'sweep --runs 2'; do
-  # shellcheck disable=SC2086 # a list of words
-  status 0 "$lockstep" $command folder
+for command in run check sweep; do
+  "$lockstep" $command folder >out 2>err || [ $command = sweep ] || fail "$command" # which finds no experiment there
   for name in typed.txt commented.jsonc bare; do says err "folder/$name\" is left out"; done
   if grep -e README -e bak err; then fail "$command warns of a file that is no scenario, or of a backup"; fi
 done

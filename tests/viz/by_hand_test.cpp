@@ -129,7 +129,7 @@ TEST_CASE("a move without effect gets its warning, although the move does not wa
   REQUIRE(user.perform("scenario.new"));
   user.settle();
   user.tap("by-hand");
-  REQUIRE(user.perform("lab.set", R"(/faults=[{"at": "30s", "pause": "alice", "for": "1s"}])"));
+  REQUIRE(user.perform("fault.live", "pause 20s alice"));
   user.settle();
   REQUIRE(user.model().is_scheduling());
   user.tap("tab/story");
