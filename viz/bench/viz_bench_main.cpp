@@ -165,7 +165,7 @@ int main(int argc, char** argv) {
   Watch showing;
   robot.model().show(recording);
   std::cout << fmt::format("{:<44} {:8.1f} ms + {:.1f} ms\n", "opening: preparing + showing", prepared, showing.ms());
-  robot.frames(3);
+  robot.settle();  // until the narration is there, which takes a part of every frame
 
   Model& model = robot.model();
   for (const Scale scale : {Scale::linear, Scale::steps, Scale::compressed}) {
