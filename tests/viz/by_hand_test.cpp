@@ -78,7 +78,10 @@ TEST_CASE("each puzzle is solved by clicks, graded, and fixed", "[viz]") {
         CHECK((!begins.empty() && std::count(begins.begin(), begins.end(), TrueTime::max()) == 0));
       }
     CHECK(!student.violates(puzzle->exercise.goal.sometimes.front()));
-    for (const auto& [action, file] : {std::pair("view.link", "/mine.txt"), {"lab.save", "/mine.json"}}) {
+    for (const auto& [action, file] :
+         {std::pair("view.save", "/mine.view.json"), {"view.link", "/mine.txt"}, {"lab.save", "/mine.json"}}) {
+      REQUIRE(student.perform("puzzle.fix", "1"));
+      student.settle();
       std::filesystem::remove(state + file);
       REQUIRE(student.perform(action, state + file));
       student.settle();

@@ -85,6 +85,35 @@ TEST_CASE("documents: a file in UTF-16 is saved with the edit, and an export's n
   CHECK(user.model().notice == "saved " + std::filesystem::absolute("lecture.svg").string());
 }
 
+TEST_CASE("documents: a view from another machine finds its scenario") {
+  enter_authors_folder();
+  for (const auto& [named, found] : {std::pair(R"(share\lockstep\courses\locks\puzzles\pause.json)", "pause"),
+                                     {"/opt/other/share/lockstep/assignments/1-setnx/exercise.json", "exercise"},
+                                     {R"(C:\Users\vera\fencing.json)", "fencing"},
+                                     {R"(C:\Users\vera\lecture.json)", "lecture"}}) {
+    CAPTURE(named);
+    put_on_disk("sent.view.json", Json{{"lockstep_view", 1}, {"scenario", named}}.dump());
+    Author user;
+    user.model().catalogue = LOCKSTEP_SOURCE_DIR "/scenarios";
+    user.open("sent.view.json");
+    REQUIRE(user.model().status == Status::showing);
+    CHECK(user.scenario().name == found);
+  }
+}
+
+TEST_CASE("documents: the other forms of Save as take the name that was typed") {
+  enter_authors_folder();
+  Author user;
+  for (const auto& [typed, written] :
+       {std::pair("for class.SVG", "for class.SVG"), {"week 5", "week 5.svg"}, {"copy.json", "lecture.svg"}}) {
+    user.act("scenario.save-as");
+    user.model().open_palette("lab.save", typed);
+    user.settle();
+    user.tap("lab/save-svg");
+    CHECK(on_disk(written).find("<svg") != std::string::npos);
+  }
+}
+
 TEST_CASE("documents: the tour waits for the answer to a question") {
   enter_authors_folder();
   Author user;

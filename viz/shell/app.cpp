@@ -105,7 +105,7 @@ bool App::perform(const std::string& action, const std::string& argument) {
   if (found == nullptr) return false;
   if (action != "focus.set") model.notice.clear();
   // What a student hands in is the solution of a puzzle, and not the fix that is being tried.
-  if (model.is_scheduling() && (action == "lab.save" || action == "scenario.save-as" || action == "view.link")) perform("puzzle.solution");
+  if (model.is_scheduling() && (action == "lab.save" || action == "scenario.save-as" || action == "view.link" || action == "view.save")) perform("puzzle.solution");
   if (model.screen != Screen::run && panel("experiment")->takes_over(model, action, argument)) return true;
   if (model.is_scheduling() && by_hand().takes_over(model, action, argument)) return true;
   const bool moves_view = action.starts_with("view.zoom") || action.starts_with("view.pan") || action.starts_with("view.scroll") ||

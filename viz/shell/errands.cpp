@@ -10,6 +10,7 @@
 #include "sim/analysis/contract/suite.hpp"
 #include "sim/confirm/record/stored_run.hpp"
 #include "sim/input/file_names.hpp"
+#include "sim/input/portable_path.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
 #include "sim/scenario/format/reader.hpp"
@@ -63,6 +64,21 @@ bool can_be_opened(const std::string& path) {
   return path == new_scenario_path || std::filesystem::exists(path, error);
 }
 
+/// A view may come from another folder, another user or another system. `named` is the path that it has.
+std::string scenario_of_view(const std::string& named, const std::string& view_file, const std::string& catalogue) {
+  namespace fs = std::filesystem;
+  const fs::path path = portable_path("", named), folder = fs::path(view_file).parent_path();
+  // Relative to where the program was started, as it was when the view was saved, or to the view file.
+  for (const fs::path& one : {path, folder / path})
+    if (can_be_opened(one.string())) return one.string();
+  // The reader has its own copies of what is shipped: courses/locks/puzzles/pause.json is beside the catalogue.
+  const std::string whole = '/' + path.generic_string();
+  for (std::size_t slash = 0; !catalogue.empty() && slash < whole.rfind('/'); slash = whole.find('/', slash + 1))
+    if (const fs::path own = fs::path(catalogue + "/.." + whole.substr(slash)).lexically_normal(); can_be_opened(own.string()))
+      return own.string();
+  return story_named(path.stem().string(), catalogue).value_or((folder / path.filename()).string());
+}
+
 }  // namespace
 
 Errands::Opened Errands::run_draft(const std::string& line, Meter& meter) {
@@ -95,13 +111,7 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
   if (const std::string text = view_text(path); !text.empty()) {
     const ReadView view = read_view(text);
     if (!view.view) return {path, nullptr, path + ": " + view.problem + "\n", ""};
-    // Relative to where the program was started, as it was when the view was saved, or to the view file.
-    std::string scenario = view.view->scenario;
-    if (!can_be_opened(scenario) && std::filesystem::path(scenario).is_relative())
-      scenario = (std::filesystem::path(path).parent_path() / scenario).string();
-    // Somebody else's view of a story of the catalogue: the reader has his own.
-    if (!can_be_opened(scenario))
-      scenario = story_named(stem_of(scenario), catalogue).value_or(scenario);
+    const std::string scenario = scenario_of_view(view.view->scenario, path, catalogue);
     if (!can_be_opened(scenario))
       return {path, nullptr, fmt::format("{}: its scenario {} was not found\n", path, view.view->scenario), ""};
     if (!view_text(scenario).empty()) return {path, nullptr, path + ": names another view file\n", ""};

@@ -137,21 +137,27 @@ std::optional<std::size_t> draw_dialog_buttons(Model& model, Ui& ui, const std::
 
 void draw_other_forms(Model& model, Ui& ui) {
   ui.heading("Or save");
-  const auto offer = [&](const char* name, const char* label, const char* hint, const char* action) {
+  const auto offer = [&](const char* name, const char* label, const char* hint, const char* action,
+                         const char* ending) {
     if (!button(ui, name, label, true, hint)) return;
-    ui.ask(action);
+    // The proposed name is that of a scenario, so any other one is the user's wish.
+    const std::string& typed = model.palette_text;
+    const bool is_named =
+        !model.is_scripted && !typed.empty() && (has_extension(typed, ending) || !is_json_file_name(typed));
+    ui.ask(action, !is_named ? "" : has_extension(typed, ending) ? typed : typed + ending);
     model.palette_is_open = false;
   };
-  offer("lab/save-view", "The view", "A small file that opens exactly what you see (Ctrl+Shift+S)", "view.save");
+  offer("lab/save-view", "The view", "A small file that opens exactly what you see (Ctrl+Shift+S)", "view.save",
+        ".view.json");
   ImGui::SameLine();
-  offer("lab/save-page", "A web page", "With the timeline, the narration and the verdicts", "page.save");
+  offer("lab/save-page", "A web page", "With the timeline, the narration and the verdicts", "page.save", ".html");
   beside(ui, "A puzzle");
-  offer("lab/save-puzzle", "A puzzle", "Without its faults, for a student to cause this failure by hand",
-        "puzzle.save");
+  offer("lab/save-puzzle", "A puzzle", "Without its faults, for a student to cause this failure by hand", "puzzle.save",
+        "-puzzle.json");
   if (model.screen != Screen::run) return;
   beside(ui, "The timeline as SVG");
-  offer("lab/save-svg", "The timeline as SVG", "A figure for a slide or a paper (Ctrl+Shift+E)", "export.svg");
-  offer("lab/save-png", "The timeline as PNG", "The same figure in pixels", "figure.png");
+  offer("lab/save-svg", "The timeline as SVG", "A figure for a slide or a paper (Ctrl+Shift+E)", "export.svg", ".svg");
+  offer("lab/save-png", "The timeline as PNG", "The same figure in pixels", "figure.png", ".png");
 }
 
 void draw_file_choices(Model& model, Ui& ui) {
