@@ -16,6 +16,7 @@
 #include "sim/choose/signs.hpp"
 #include "sim/choose/unused_options.hpp"
 #include "sim/input/limits.hpp"
+#include "sim/input/portable_path.hpp"
 #include "sim/input/suggestion.hpp"
 #include "sim/input/typed_values.hpp"
 #include "sim/input/units.hpp"
@@ -294,7 +295,7 @@ class SystemReader {
     const std::string text = take(key);
     const Typed<Distribution> typed = parse_typed_distribution(text);
     const Json structured = value_of_text(text);
-    const std::string beside = (std::filesystem::path(directory_) / text).string();
+    const std::string beside = (std::filesystem::path(directory_) / portable_path(directory_, text)).string();
     std::error_code error;
     if (measured_->contains(key)) {
       read_file(key, text, into);

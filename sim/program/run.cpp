@@ -124,7 +124,7 @@ class Hint {
     const int interest = !summary.ok() ? 4 : !unintended_caveats(summary).empty() ? 3 : !summary.violations.empty() ? 2 : 1;
     if (interest <= interest_) return;
     interest_ = interest;
-    file_ = summary.file;
+    file_ = shell_word(summary.file.starts_with('-') ? "./" + summary.file : summary.file);
   }
   std::string page() const { return fmt::format("Full report: {} run {}{}\n", program_name(), file_, lock_command_flag()); }
   std::string picture(const std::string& changes) const {

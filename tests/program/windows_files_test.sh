@@ -12,6 +12,31 @@ for name in LOUD.JSON notepad.json.txt; do
   rm "folder/$name"
 done
 
+# Links: to a folder elsewhere, to the folder itself and to its parent. The printed commands work.
+rm -rf 'my tests'
+mkdir 'my tests' && cp disappointed.json 'my tests/'
+ln -s '../my tests' 'folder/a link' && ln -s . folder/again && ln -s .. folder/up
+status 1 "$lockstep" run folder
+says out '2 scenarios'
+eval "set -- $(sed -n 's/^Full report: [^ ]* //p' out)"
+status 1 "$lockstep" "$@"
+rm -r 'my tests' 'folder/a link'
+ln -s gone.json folder/broken.json
+status 2 "$lockstep" run folder
+rm folder/broken.json
+
+mkdir folder/locks && cp "$source_folder/docs/examples/get-then-del.lua" folder/locks/mine.lua
+for separator in / "\\\\\\\\"; do
+  sed "s|\"name\": \"set-token\"|\"lua\": \"locks${separator}mine.lua\"|" calm.json >folder/calm.json
+  status 0 "$lockstep" run folder/calm.json --json
+  if [ "$separator" = / ]; then mv out expected; else cmp out expected || fail "a backslash gives another result"; fi
+done
+says folder/calm.json 'locks\\mine.lua'
+
+echo '{"lockstep_view": 1, "scenario": "calm.json"}' >calm.view.json
+status 2 "$lockstep" run calm.view.json
+says err 'found a view file'
+
 for name in typed.txt commented.jsonc bare calm.json.bak; do cp disappointed.json "folder/$name"; done
 echo 'What these scenarios show' >folder/README.txt
 for command in run check sweep; do

@@ -33,6 +33,9 @@ write_stories
 sed 's/"name": "set-token"/"lua": "замок.lua"/' calm.json >"мой опыт/тихо.json"
 status 0 windows run 'мой опыт\тихо.json' --json
 says out '"тихо"'
+# As the Command Prompt does, this leaves the pattern to the program.
+status 0 windows check 'share\lockstep\experiments\locks-*.json'
+says out locks-compared
 
 status 0 windows sweep gc-pauses --runs 30 --journal "мой журнал.jsonl"
 printf '{"torn' >>"мой журнал.jsonl"

@@ -7,6 +7,7 @@
 
 #include "sim/input/limits.hpp"
 #include "sim/input/plain_text.hpp"
+#include "sim/input/portable_path.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/user_lock.hpp"
@@ -65,7 +66,8 @@ std::map<std::string, std::string> file_references(const Json& values) {
 }
 
 std::string path_beside(const std::string& scenario, const std::string& reference) {
-  return (std::filesystem::path(absolute_path(scenario)).parent_path() / reference).string();
+  const std::filesystem::path folder = std::filesystem::path(absolute_path(scenario)).parent_path();
+  return (folder / portable_path(folder, reference)).string();
 }
 
 Document read_document(const std::string& path) {

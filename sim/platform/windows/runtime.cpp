@@ -13,6 +13,11 @@
 #include <utility>
 #include <vector>
 
+// The Command Prompt leaves *.json to the program.
+extern "C" {
+int _dowildcard = -1;  // NOLINT(bugprone-reserved-identifier, readability-identifier-naming): MinGW's name
+}
+
 namespace {
 
 struct ThreadObject {

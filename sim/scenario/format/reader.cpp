@@ -149,6 +149,10 @@ ReadResult read_values(const Json& json, std::string file, std::string base_dire
     problems.add({"", "a scenario", "a failure of an application test: view and export show it, and its test runner replays it", ""});
     return {std::nullopt, problems.take()};
   }
+  if (json.contains("lockstep_view")) {
+    problems.add({"", "a scenario", "a view file: view opens it, and can save it as a scenario", ""});
+    return {std::nullopt, problems.take()};
+  }
   const std::optional<Json> with_lua = with_lua_loaded(json, reading.base_directory, problems);
   const JsonCursor at(with_lua ? *with_lua : json, "", problems);
   ObjectCursor root(at, ObjectKind::scenario, "a JSON object");

@@ -4,6 +4,7 @@
 #include <system_error>
 
 #include "sim/input/limits.hpp"
+#include "sim/input/portable_path.hpp"
 #include "sim/measurements/measurements.hpp"
 #include "sim/scenario/format/reader_parts.hpp"
 #include "sim/input/suggestion.hpp"
@@ -211,7 +212,7 @@ std::optional<Distribution> read_pareto(const JsonCursor& at) {
 std::optional<std::string> measurements_path(const JsonCursor& at, const std::string& file,
                                              const std::string& directory) {
   // Only beside the scenario or below: a scenario from a stranger must not read whatever it likes.
-  const std::filesystem::path relative(file);
+  const std::filesystem::path relative(portable_path(directory, file));
   bool climbs = file.empty() || relative.is_absolute();
   for (const std::filesystem::path& part : relative) climbs = climbs || part == "..";
   if (climbs) {

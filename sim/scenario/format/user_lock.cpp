@@ -7,6 +7,7 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/child/lock_command.hpp"
 #include "sim/input/plain_text.hpp"
+#include "sim/input/portable_path.hpp"
 #include "sim/scenario/format/json_cursor.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
 #include "sim/trace/abbreviated.hpp"
@@ -20,7 +21,8 @@ bool has_lua(const Json& algorithm) { return algorithm.is_object() && algorithm.
 
 std::optional<std::string> text_of_lua_file(const Json& lua, const std::string& base_directory) {
   if (!names_lua_file(lua)) return std::nullopt;
-  const std::filesystem::path path = std::filesystem::path(base_directory) / lua.get<std::string>();
+  const std::filesystem::path path =
+      std::filesystem::path(base_directory) / portable_path(base_directory, lua.get<std::string>());
   std::error_code error;
   if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
   std::ifstream input(path, std::ios::binary);
@@ -45,7 +47,7 @@ std::optional<LuaSource> read_lua_source(const Json& algorithm, const std::strin
     const auto& path = lua.get_ref<const std::string&>();
     std::optional<std::string> text = text_of_lua_file(lua, base_directory);
     if (!text) return refuse("a Lua file", quote_path(path) + ", which cannot be read");
-    source = {std::filesystem::path(path).filename().string(), std::move(*text)};
+    source = {std::filesystem::path(portable_path(base_directory, path)).filename().string(), std::move(*text)};
   } else if (lua.is_string()) {
     source.text = lua.get<std::string>();
   } else if (lua.is_array() && std::all_of(lua.begin(), lua.end(), [](const Json& line) { return line.is_string(); })) {
