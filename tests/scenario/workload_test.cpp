@@ -6,6 +6,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <cmath>
 #include <map>
+#include <set>
 
 #include "algorithms/registry.hpp"
 #include "sim/analysis/expectations.hpp"

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "sim/analysis/cause/step_parts.hpp"
+#include "sim/analysis/failure.hpp"
 
 namespace lockstep::exports {
 namespace {

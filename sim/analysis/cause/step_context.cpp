@@ -2,6 +2,7 @@
 // Each is made from its event, and dropped if the cause tells that event already.
 #include "sim/analysis/cause/events.hpp"
 #include "sim/analysis/cause/step_parts.hpp"
+#include "sim/check/conclusion.hpp"
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep::exports {

@@ -4,6 +4,7 @@
 #include "sim/analysis/cause/step_parts.hpp"
 #include "sim/analysis/index/narrator.hpp"
 #include "sim/analysis/index/wording.hpp"
+#include "sim/check/conclusion.hpp"
 #include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"

@@ -11,6 +11,7 @@
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/format/spelling.hpp"
+#include "sim/scenario/format/vocabulary.hpp"
 #include "sim/search/explain/any_timing.hpp"
 #include "sim/search/explain/declared_options.hpp"
 #include "sim/search/explain/remedies.hpp"
