@@ -36,6 +36,12 @@ if(NOT Libcsv_FOUND)
   lockstep_libcsv_from_source()
 endif()
 
+# conda-forge's cxx-compiler has no ar or ranlib, only GCC's wrappers of them. enable_language resets both variables.
+if(NOT CMAKE_AR AND CMAKE_CXX_COMPILER_AR)
+  set(CMAKE_AR ${CMAKE_CXX_COMPILER_AR})
+  set(CMAKE_RANLIB ${CMAKE_CXX_COMPILER_RANLIB})
+endif()
+
 # Lua 5.1 built as C++: an error that leaves one of our functions unwinds it. The other builds of Lua jump over it.
 pkg_check_modules(LUA QUIET IMPORTED_TARGET lua5.1-c++)
 if(NOT LUA_FOUND)
