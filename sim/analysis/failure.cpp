@@ -84,11 +84,6 @@ bool corrupts_data(const CheckSet& checks) {
   return std::any_of(list.begin(), list.end(), is_about_data);
 }
 
-bool is_liveness(Check check) {
-  return check == Check::stuck_lock || check == Check::starvation || check == Check::deadlock ||
-         check == Check::never_ran;
-}
-
 Scenario with_expectations(Scenario scenario) {
   scenario.expect = {};
   scenario.expect.sometimes = listed_checks(violated_checks(run(scenario)));

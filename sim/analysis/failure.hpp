@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/analysis/cause/cause.hpp"
+#include "sim/check/conclusion.hpp"
 #include "sim/scenario/run.hpp"
 
 namespace lockstep {
@@ -34,8 +35,6 @@ std::vector<std::string> check_names(const CheckSet& checks);
 /// "two holders, lost update"
 std::string check_titles(const CheckSet& checks, Mechanism mechanism = Mechanism::unknown);
 bool corrupts_data(const CheckSet& checks);
-/// Whether the check is about something that fails to happen.
-bool is_liveness(Check check);
 
 /// Runs the scenario, replaces its expectations by the checks that it violates, and drops lesson, exercise and answer.
 /// Errors: TooMuchWork.

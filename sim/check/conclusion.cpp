@@ -188,6 +188,11 @@ bool is_about_data(Check check) {
   return check == Check::stale_write || check == Check::lost_update || check == Check::oversold;
 }
 
+bool is_liveness(Check check) {
+  return check == Check::stuck_lock || check == Check::starvation || check == Check::deadlock ||
+         check == Check::never_ran;
+}
+
 Harm harm_of(std::span<const Violation> violations) {
   if (violations.empty()) return Harm::none;
   const bool data = std::any_of(violations.begin(), violations.end(),

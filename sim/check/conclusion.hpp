@@ -20,6 +20,8 @@ enum class Harm : std::uint8_t {
 
 /// Whether this check is about the protected data.
 bool is_about_data(Check check);
+/// Whether the check is about something that fails to happen.
+bool is_liveness(Check check);
 Harm harm_of(std::span<const Violation> violations);
 
 /// One sentence: "Mutual exclusion violated, but the data is intact: the store rejected alice's stale write."

@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "sim/analysis/cause/step_parts.hpp"
-#include "sim/analysis/failure.hpp"
+#include "sim/check/conclusion.hpp"
 
 namespace lockstep::exports {
 namespace {

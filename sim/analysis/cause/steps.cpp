@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "sim/analysis/cause/step_parts.hpp"
-#include "sim/analysis/failure.hpp"
+#include "sim/check/conclusion.hpp"
 #include "sim/check/words.hpp"
 
 namespace lockstep {
