@@ -37,7 +37,7 @@ class Toolbar {
     ImGui::GetWindowDrawList()->AddRectFilled({0, 0}, {width_, toolbar_height(ui_)}, packed(ui_.look.panel));
     const float margin = ui_.em(is_phone() ? 0.3F : 0.6F), end = draw_groups(left_groups(), margin);
     const std::vector<ToolGroup> right = right_groups();
-    float wide = margin - ui_.em(0.5F);
+    float wide = std::max(0.0F, margin - ui_.em(0.5F));
     for (const ToolGroup& group : right) {
       if (!fits(group)) continue;
       for (const Tool& tool : group.tools) wide += width_of(tool) + ui_.em(0.2F);
