@@ -9,6 +9,7 @@
 #include "sim/scenario/run.hpp"
 #include "sim/search/explore/draws.hpp"
 #include "tests/choose/choose_support.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::choose::testing {
 namespace {
@@ -73,7 +74,9 @@ void check_advice(const Json& json) {
 
 void check_random_systems(std::uint64_t seed) {
   Draws draws(seed);
-  for (const std::string& library : libraries()) check_advice(random_system(library, draws));
+  std::vector<Json> systems;
+  for (const std::string& library : libraries()) systems.push_back(random_system(library, draws));
+  for (const Json& system : quick::sample(systems, 3)) check_advice(system);
 }
 
 TEST_CASE("the advice is no worse in the number that it cites, and gives that number when it is entered",

@@ -55,9 +55,10 @@ one_digest() {
   mkdir copies
   two_workers 3 '{"name": "redlock", "ttl": "1s", "retry_delay": "300ms"}' | sed '1a\
   "faults": [{"at": "50ms", "pause": "alice", "for": "2s"}, {"at": "150ms", "crash": "n1", "for": "300ms"}],' >faulty.json
-  for copy in $(seq "$2"); do cp faulty.json "copies/$copy.json"; done
+  copies=$(quick_or_full 6 "$2")
+  for copy in $(seq "$copies"); do cp faulty.json "copies/$copy.json"; done
   status 0 "$lockstep" run copies --jobs 2 --json --lock-command "$1"
-  [ "$(grep -c '"digest":' out)" -eq "$2" ] || fail "expected $2 runs of $1"
+  [ "$(grep -c '"digest":' out)" -eq "$copies" ] || fail "expected $copies runs of $1"
   [ "$(grep -o '"digest":"[^"]*' out | sort -u | wc -l)" -eq 1 ] || fail "the runs of $1 differ"
 }
 

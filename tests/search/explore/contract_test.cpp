@@ -1,5 +1,6 @@
 // A lock's own mistake is the obligation that it breaks, and a correct lock breaks none.
 #include <catch2/generators/catch_generators.hpp>
+#include <catch2/generators/catch_generators_range.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "sim/search/explore/report.hpp"
@@ -82,7 +83,7 @@ void check_pair(const Pair& pair, const std::string& menu) {
 }
 
 TEST_CASE("a mistake is one finding, and the correct twin has none", "[explore][long]") {
-  for (const Pair& pair : pairs()) check_pair(pair, pair.menu);
+  for (const Pair& pair : quick::sample(pairs(), 4)) check_pair(pair, pair.menu);
 }
 
 TEST_CASE("the same among all kinds of fault", "[explore][exhaustive]") {
@@ -108,7 +109,7 @@ const std::string watchdog = "tests/search/explore/locks/correct-watchdog.lua",
 
 TEST_CASE("the suite reaches a mistake against each obligation", "[explore][long]") {
   using enum Obligation;
-  const Mistake mistake = GENERATE(values<Mistake>({
+  const std::vector<Mistake> mistakes = {
       {watchdog, "return lost(lease)", "return", "pause", renewal, 0},
       {watchdog, "== ARGV[1] then return redis.call(\"PEXPIRE\", KEYS[1], ARGV[2]) end\nreturn 0",
        "== ARGV[1] then return redis.call(\"PEXPIRE\", KEYS[1], ARGV[2]) end\n"
@@ -134,7 +135,8 @@ TEST_CASE("the suite reaches a mistake against each obligation", "[explore][long
       {read_write, "== 1 then redis", "> 0 then redis", "pause", exclusion, 24},
       {on_queue, "        release(lease)\n", "", "pause", release, 0},
       {on_lease, ", lease = session", "", "pause", expiry, 25},
-  }));
+  };
+  const Mistake mistake = GENERATE_REF(from_range(quick::sample(mistakes, 3)));
   CAPTURE(mistake.lock, mistake.wrong);
   std::string script = text_of_lock(mistake.lock);
   script.replace(script.find(mistake.right), mistake.right.size(), mistake.wrong);

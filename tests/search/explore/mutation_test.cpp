@@ -12,6 +12,7 @@
 #include "sim/kernel/defect.hpp"
 #include "tests/search/explore/mutants.hpp"
 #include "tests/search/explore/support.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::explore {
 namespace {
@@ -133,7 +134,7 @@ std::size_t check_mutants(const Original& original) {
   CHECK_FALSE(is_blamed(scenario_of_script(script).value()));
   const HarmOracle oracle(original);
   std::size_t harmful = 0;
-  for (const Mutant& mutant : mutants_of(script)) {
+  for (const Mutant& mutant : quick::sample(mutants_of(script), 4)) {
     const std::optional<Scenario> scenario = scenario_of_script(mutant.script);
     const CheckSet harm = scenario ? oracle.harm_of(scenario->algorithm) : CheckSet();
     if (harm.none()) continue;
@@ -150,7 +151,7 @@ constexpr const char* with_etcd = R"({"nodes": {"service": "etcd", "count": 1}})
 constexpr const char* with_zookeeper = R"({"nodes": {"service": "zookeeper", "count": 1}})";
 
 TEST_CASE("harmful mutants of a watchdog on Redis are caught", "[explore][mutation][long]") {
-  CHECK(check_mutants({"tests/search/explore/locks/correct-watchdog.lua", "{}", true}) >= 20);
+  CHECK(check_mutants({"tests/search/explore/locks/correct-watchdog.lua", "{}", true}) >= quick::or_full(5U, 20U));
 }
 
 TEST_CASE("harmful mutants of a lock on etcd are caught", "[explore][mutation][exhaustive]") {
