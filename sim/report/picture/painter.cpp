@@ -184,7 +184,8 @@ bool Painter::label_bar(const Area& bar, const std::vector<std::string>& wording
         label->at.x += by;
         label->room -= by;
       }
-    if (!is_free(label->box)) continue;
+    // The last lane in view can be cut off, and half a line of text cannot be read.
+    if (!is_free(label->box) || label->at.y + in_.metrics.height(face) > layout_.plot.bottom) continue;
     taken_.push_back(label->box);
     later_.push_back(std::move(*label));
     return true;

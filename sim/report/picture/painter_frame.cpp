@@ -241,10 +241,11 @@ void Painter::paint_names() {
     if (box.bottom < layout_.lanes.top || box.top > layout_.lanes.bottom) continue;
     const Lane& lane = scene_.lanes[i];
     const bool is_client = lane.role == Role::client;
-    const float y = is_client ? box.tracks : std::max(box.top + em(0.1F), box.life - em(0.45F));
+    float y = is_client ? box.tracks : std::max(box.top + em(0.1F), box.life - em(0.45F));
     if (is_client) sheet_.fill({0, box.top + 1, em(0.28F), box.bottom - 1}, look_.client(lane.number));
     // In lanes that are too flat for all their names every second one or so is told.
     const Face face = box.bottom - box.top < em(1) ? Face::small : Face::strong;
+    if (!in_.can_scroll) y = std::min(y, layout_.lanes.bottom - in_.metrics.height(face));
     if (y >= free_from) {
       sheet_.text({pad, y}, lane_name(i), face, is_client ? look_.ink : look_.quiet);
       free_from = y + in_.metrics.height(face) * 0.8F;

@@ -128,7 +128,8 @@ class StillPainter {
                         .overview = false,
                         .folding = options_.axis != nullptr ? &recording_.folding : &excerpt_.folding,
                         .every_message = options_.axis != nullptr,
-                        .cause = options_.cause};
+                        .cause = options_.cause,
+                        .can_scroll = false};
     input.view = options_.view;
     if (options_.axis == nullptr) input.view.fit_all(excerpt_.axis);
     const Layout layout = lay_out(input);

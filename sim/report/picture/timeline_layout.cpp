@@ -121,7 +121,7 @@ Layout lay_out(const TimelineInput& input) {
     const Wish wish = wish_of(lane.role, input.from_afar);
     const float tall = (static_cast<float>(input.rows_of(lane)) * wish.row + wish.rest + room_for_labels(input, i)) * em;
     wanted += tall;
-    least += 1.5F * em;
+    if (input.can_scroll) least += 1.5F * em;
   }
   layout.lanes_wanted = wanted;
   // Room to spare makes lanes taller, so that arrows are less steep; too little makes them flat, then they scroll.

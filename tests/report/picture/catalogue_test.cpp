@@ -128,7 +128,10 @@ TEST_CASE("no label of any story lies on another one", "[picture][catalogue]") {
 TEST_CASE("no label of any story is crossed by what is drawn over it", "[picture][catalogue]") {
   const FontMetrics metrics(16);
   const Look look(Theme::dark);
-  for (const auto& [name, recording] : catalogue())
+  std::map<std::string, RecordingPtr> all_stories = catalogue();
+  // It has more lanes than fit, so the overview's edge crosses one.
+  all_stories["cache-second-look"] = record_file(story_named("cache-second-look", stories).value());
+  for (const auto& [name, recording] : all_stories)
     for (const auto& [scale, details] : ways_to_look) {
       const TimelinePicture picture = picture_of(*recording, scale, 950, 640, Theme::dark, details);
       const std::span<const Primitive> all = picture.sheet.primitives();

@@ -72,6 +72,25 @@ TEST_CASE("slides: what the cause of each catalogue scenario names is in its sli
   CHECK(labelled > quick::or_full(4U, 80U));
 }
 
+TEST_CASE("slides: no label is cut off, nor on a handout or a page") {
+  std::vector<std::string> files = quick::sample(scenarios_below(slide_catalogue).files, 10);
+  files.push_back(story_named("aof-everysec-power-loss", slide_catalogue).value());  // two locks and five lanes
+  for (const std::string& file : files) {
+    const RecordingPtr recording = slide_recording(file);
+    for (const Occasion occasion : {Occasion::slide, Occasion::handout, Occasion::page}) {
+      const Still still = draw_still(*recording, {.occasion = occasion});
+      std::vector<float> edges = {still.height};
+      for (const Primitive& one : still.sheet.primitives()) {
+        if (one.kind == Primitive::Shape::clip) edges.push_back(std::min(edges.back(), one.area.bottom));
+        if (one.kind == Primitive::Shape::unclip) edges.pop_back();
+        if (one.kind != Primitive::Shape::text) continue;
+        INFO(stem_of(file) << ", " << name_of(occasion) << ": " << still.sheet.words_of(one));
+        CHECK(one.area.top + still.metrics.height(one.face) * 0.8F <= edges.back());
+      }
+    }
+  }
+}
+
 TEST_CASE("slides: a deadlock names what each client waits for") {
   const std::string labels = labels_of_slide(*named_recording("for-update-deadlock"));
   CHECK(has_match(labels, "waits for savings"));
