@@ -39,7 +39,7 @@ compilers_test("the same digests from clang++ -O3" "slow;exhaustive" clang++ -O3
 if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR NOT CMAKE_BUILD_TYPE STREQUAL "Release")
   compilers_test("the same digests from g++ -O3" "slow;exhaustive" g++ -O3)
 endif()
-compilers_test("random input to the viewer under the sanitizers" "slow;exhaustive" clang++ -O0 viewer)
+compilers_test("random input to the viewer under the sanitizers" "slow;exhaustive" clang++ -O1 viewer)
 compilers_test("many random faults under the sanitizers" "slow;exhaustive" clang++ -O0 faults)
 
 set(name "determinism: the same digests on aarch64, under qemu-user")
