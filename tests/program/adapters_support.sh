@@ -7,6 +7,10 @@ export PYTHONPATH="$source_folder/adapters/python" PYTHONDONTWRITEBYTECODE=1
 
 needs_node() { command -v node >/dev/null && [ -d "$node_examples/node_modules/ioredis" ] || exit 77; }
 needs_python() { "$python" -c 'import greenlet, redis' 2>/dev/null || exit 77; }
+needs_newest_redis_py() {
+  [ -d "$source_folder/build/python/redis/redis" ] || exit 77
+  PYTHONPATH=$PYTHONPATH:$source_folder/build/python/redis
+}
 needs_go() {
   PATH=$source_folder/build/go/bin:$PATH
   (cd "$source_folder/examples/go" && GOTOOLCHAIN=local GOPROXY=off go list -deps ./... tool) >/dev/null 2>&1 || exit 77

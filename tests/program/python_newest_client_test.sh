@@ -2,9 +2,7 @@
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
 needs_python
-newest=$source_folder/build/python/redis
-[ -d "$newest/redis" ] || exit 77
-PYTHONPATH=$PYTHONPATH:$newest
+needs_newest_redis_py
 
 status 0 "$python" -c 'import redis; print("redis==" + redis.__version__)'
 says "$python_examples/libraries/requirements/redis-8.txt" "$(cat out)"
