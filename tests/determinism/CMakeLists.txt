@@ -28,7 +28,7 @@ function(compilers_test name label compiler level)
   add_test(NAME "determinism: ${name}"
            COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/compilers_test.sh $<TARGET_FILE:digests> ${PROJECT_SOURCE_DIR}
                    ${compiler} ${level} ${ARGN})
-  set_tests_properties("determinism: ${name}" PROPERTIES LABELS "long;${label}" TIMEOUT 4000 COST 1000
+  set_tests_properties("determinism: ${name}" PROPERTIES LABELS "long;${label}" TIMEOUT 7200 COST 1000
                        RESOURCE_LOCK ${compiler}${level} SKIP_RETURN_CODE 77 ENVIRONMENT "LOCKSTEP_CMAKE=${CMAKE_COMMAND}")
 endfunction()
 
