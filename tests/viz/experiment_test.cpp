@@ -405,5 +405,22 @@ TEST_CASE("a released script plots a slider, and sets it to a point with a faili
   CHECK(user.model().recording->run.seed == 1);
 }
 
+// A file is read in the background, so it can replace the scenario between any two steps of a script.
+TEST_CASE("a comparison ends with its scenario, even if it is asked for again before the next frame") {
+  Viewer viewer("overrun");
+  REQUIRE(viewer.perform("compare.seed"));
+  viewer.settle();
+  REQUIRE(viewer.model().screen == Screen::runs);
+  const std::uint64_t openings = viewer.model().openings;
+  viewer.session().open(catalogue("two-locks-deadlock"));
+  while (viewer.model().openings == openings) viewer.session().work();
+  SECTION("by an action") { REQUIRE(viewer.perform("panel.compare")); }
+  SECTION("by a script that has looked for a control on another screen") { viewer.model().go_to(Screen::runs); }
+  viewer.settle();
+  CHECK(viewer.model().screen == Screen::run);
+  CHECK(viewer.model().recording->scenario.file == catalogue("two-locks-deadlock"));
+  CHECK(viewer.app().marks().find("timeline") != nullptr);
+}
+
 }  // namespace
 }  // namespace lockstep::viz

@@ -122,6 +122,7 @@ void RunComparison::pump(Model& model) {
     }
   }
   if (model.screen != Screen::runs) return;
+  if (shown_.runs.empty()) return model.go_to(Screen::run);  // they were runs of a scenario that is no longer open
   if (shown_.kind != ComparedRuns::Kind::variants && shown_.runs.front().recording != model.whole_run()) {
     if (shown_.kind == ComparedRuns::Kind::other) shown_.title = "Two runs";
     if (shown_.kind == ComparedRuns::Kind::other) shown_.runs.front().label = "This run";
