@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(lockstep VERSION 0.8.0 LANGUAGES CXX
+project(lockstep VERSION 0.9.0 LANGUAGES CXX
         DESCRIPTION "A deterministic laboratory for distributed locks")
 
 if(POLICY CMP0167)

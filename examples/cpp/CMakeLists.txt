@@ -1,6 +1,6 @@
 cmake_minimum_required(VERSION 3.25)
 project(my_lock LANGUAGES CXX)
-find_package(lockstep 0.8 REQUIRED)
+find_package(lockstep 0.9 REQUIRED)
 find_package(Catch2 3 REQUIRED)
 
 add_executable(lock-test lock_test.cpp)

@@ -8,7 +8,7 @@ require (
 	github.com/bsm/redislock v0.10.0
 	github.com/go-redsync/redsync/v4 v4.18.1
 	github.com/redis/go-redis/v9 v9.24.1
-	lockstep.invalid/lockstep.git/adapters/go v0.8.0
+	lockstep.invalid/lockstep.git/adapters/go v0.9.0
 )
 
 require (

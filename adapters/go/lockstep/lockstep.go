@@ -17,7 +17,7 @@ import (
 )
 
 // Version is the version of Lockstep that this adapter belongs to.
-const Version = "0.8.0"
+const Version = "0.9.0"
 
 // ErrRefused is the error that means "no": the lock is taken, or is no longer ours.
 var ErrRefused = errors.New("lockstep: refused")

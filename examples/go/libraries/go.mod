@@ -6,7 +6,7 @@ tool lockstep.invalid/lockstep.git/adapters/go/cmd/lockstep-go
 
 require (
 	github.com/redis/rueidis v1.0.80
-	lockstep.invalid/lockstep.git/adapters/go v0.8.0
+	lockstep.invalid/lockstep.git/adapters/go v0.9.0
 )
 
 require (
