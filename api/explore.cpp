@@ -1,11 +1,9 @@
 // Simulation::explore.
 #include <fmt/format.h>
 
-#include <filesystem>
-#include <fstream>
-
 #include "api/callbacks.hpp"
 #include "api/source.hpp"
+#include "sim/report/output.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/scenario/format/write.hpp"
@@ -35,21 +33,15 @@ explore::Options search_options(const ExploreSettings& settings, const Scenario&
   options.random_runs = explore::usual_random_runs(scenario, options);
   options.jobs = api::threads_for(settings.jobs, problems);
   if (settings.budget && *settings.budget <= 0s) problems.emplace_back("budget: expected more than zero");
-  if (std::error_code error; !settings.out.empty() && problems.empty()) {
-    std::filesystem::create_directories(settings.out, error);
-    if (error)
-      problems.push_back(
-          fmt::format("out: cannot create the folder {}: {}", quote_path(settings.out), error.message()));
-  }
+  if (problems.empty())
+    if (const auto problem = prepare_output_folder("out", settings.out)) problems.push_back(*problem);
   api::reject(problems);
   return options;
 }
 
-void save_scenario(const Scenario& scenario, const std::string& path) {
+void save_scenario(const Scenario& found, const std::string& path, const Scenario& source) {
   if (path.empty()) return;
-  std::ofstream file(path, std::ios::binary);
-  file << file_text(to_json(scenario));
-  if (!file.flush()) throw InputError("out: cannot write " + quote_path(path));
+  if (const auto problem = write_scenario(path, to_json(found), source.file)) throw InputError("out: " + *problem);
 }
 
 std::string report_text(const explore::Report& report, const ExploreResult& result) {
@@ -92,7 +84,7 @@ ExploreResult Simulation::explore(const ExploreSettings& settings) const {
                        .reference = found.reference};
   for (const explore::Finding& finding : found.findings) {
     if (finding.only_blocks) continue;
-    save_scenario(finding.scenario, report.file_of(finding));
+    save_scenario(finding.scenario, report.file_of(finding), search.scenario);
     result.counterexamples.push_back(
         {.checks = check_names(finding.failure.checks),
          .cause = finding.failure.cause,
@@ -107,7 +99,7 @@ ExploreResult Simulation::explore(const ExploreSettings& settings) const {
     result.counterexamples.back().broken = finding.breach->what;
   }
   for (std::size_t i = 0; i < found.incidents.size(); ++i) {
-    save_scenario(found.incidents[i].scenario, report.file_of_incident(i));
+    save_scenario(found.incidents[i].scenario, report.file_of_incident(i), search.scenario);
     result.errors.push_back(found.incidents[i].what);
   }
   result.cancelled = callbacks.was_cancelled();

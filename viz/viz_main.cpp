@@ -1,4 +1,5 @@
 // The program `lockstep-viz`: options in, a window or a picture out.
+#include "sim/report/output.hpp"
 #include "viz/shell/copying.hpp"
 #include "viz/shell/start_bar.hpp"
 #include "viz/viz_main.hpp"
@@ -153,6 +154,7 @@ int run_viewer(Options& options, const char* called_as) {
     return run_export(lockstep::compat::html_export(shot.scenario, options.html), called_as);
   }
   if (!shot.out.empty() || !shot.script.empty()) {
+    if (const auto problem = lockstep::check_outputs({{"--screenshot", shot.out, lockstep::FileKind::png}})) return refuse(*problem);
     if (options.scale != 0) shot.scale = options.scale;
     return take_screenshot(shot);
   }

@@ -6,6 +6,7 @@
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/run_program.hpp"
 #include "sim/program/common/scenario_files.hpp"
+#include "sim/scenario/program_name.hpp"
 #include "sim/sweep/report/program_version.hpp"
 #ifdef LOCKSTEP_HAS_VIEWER
 #include "viz/headless/still_png.hpp"
@@ -16,6 +17,7 @@ namespace lockstep {
 
 int run_main(int argc, char** argv, const std::string& catalogue) {
   set_default_catalogue(catalogue);
+  set_program(platform::program_path(), "");
   add_file_to_program_version(platform::program_path());
 #ifdef LOCKSTEP_HAS_VIEWER
   if (argc > 1 && std::string_view(argv[1]) == "view") return viz::viewer_main(argc - 1, argv + 1);

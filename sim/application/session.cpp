@@ -13,8 +13,10 @@
 #include "sim/application/report.hpp"
 #include "sim/application/saved_failure.hpp"
 #include "sim/application/setup.hpp"
+#include "sim/input/input_log.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/phrases.hpp"
+#include "sim/report/output.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/scenario/variation.hpp"
 
@@ -112,6 +114,7 @@ class Exploration {
   std::optional<SavedFailure> saved_failure() const {
     std::error_code error;
     if (!std::filesystem::exists(test_.file + ".json", error)) return std::nullopt;
+    const InputLog earlier_result;  // which a new failure replaces
     SavedFailure saved = read_saved_failure(test_.file + ".json", test_);
     if (!saved.misfit.empty()) return std::nullopt;
     return saved;
@@ -359,12 +362,12 @@ class Exploration {
     std::error_code error;
     if (const auto folder = std::filesystem::path(timeline).parent_path();
         std::filesystem::create_directories(folder, error))
-      session_.write_file(folder / ".gitignore",
-                          "# Saved failures hold the data of tests. To commit one: git add --force\n*\n");
+      write_output(folder / ".gitignore", FileKind::irreplaceable,
+                   "# Saved failures hold the data of tests. To commit one: git add --force\n*\n");
     const std::string file = saved_failure_text(test_, subject_.locks, run.schedule,
                                                 saved_steps(test_, subject_.locks, run), secrets_of(run));
-    std::optional<std::string> unsaved = session_.write_file(timeline, session_.page_of(file, saved));
-    if (!unsaved && session_.replay.empty()) unsaved = session_.write_file(saved, file);
+    std::optional<std::string> unsaved = write_output(timeline, FileKind::html, session_.page_of(file, saved));
+    if (!unsaved && session_.replay.empty()) unsaved = write_output(saved, FileKind::application_failure, file);
     if (session_.replay.empty())
       if (const std::string problem = replay_problem(run, unsaved ? std::nullopt : std::optional(saved));
           !problem.empty()) {

@@ -15,8 +15,6 @@ struct Session {
   std::ostream& err;
   bool shows_progress = false;
   std::function<bool()> is_interrupted;
-  /// Returns what went wrong.
-  std::function<std::optional<std::string>(const std::string& path, std::string_view text)> write_file;
   /// The HTML page of a saved failure.
   std::string (*page_of)(const std::string& file, const std::string& path) = nullptr;
   /// If given, a failure is confirmed.

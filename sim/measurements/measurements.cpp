@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "sim/input/input_log.hpp"
 #include "sim/input/limits.hpp"
 #include "sim/input/plain_text.hpp"
 #include "sim/measurements/foreign_formats.hpp"
@@ -92,6 +93,7 @@ MeasurementsResult read_measurements_file(const std::string& path, const Measure
     return no_measurements("a file of measurements",
                            fmt::format("{}, which cannot be read ({})", quote_path(path), reason));
   };
+  note_input(path);
   std::ifstream input(path, std::ios::binary);
   if (!input) return unreadable();
   std::string text;

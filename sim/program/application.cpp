@@ -12,8 +12,8 @@
 #include "sim/application/session.hpp"
 #include "sim/confirm/record/stored_run.hpp"
 #include "sim/confirm/stepped_redis.hpp"
+#include "sim/platform/files.hpp"
 #include "sim/program/common/commands.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/report/exports/markup.hpp"
 #include "sim/report/telling/page_html.hpp"
 #include "sim/scenario/batch.hpp"
@@ -49,12 +49,11 @@ int confirm_saved_failure(const std::string& path, const std::string& runner, co
 }
 
 Action add_application(CLI::App& app, const CommandContext& context) {
-  CLI::App* command =
-      app.add_subcommand("application", "Search an application test for pytest, Vitest, Jest or node --test");
+  CLI::App* command = app.add_subcommand("application", application_summary);
   command->footer("Examples:\n  pytest examples/python/application");
   const Console& console = context.console;
   const auto session = std::make_shared<application::Session>(application::Session{
-      "", "", default_jobs(), console.out, console.err, console.err_is_terminal, context.is_interrupted, write_file});
+      "", "", default_jobs(), console.out, console.err, console.err_is_terminal, context.is_interrupted});
   command->add_option("COMMAND", session->command, "Starts the test under an adapter")->type_name("")->required();
   command->add_option("--replay", session->replay, "Run only this saved failure")->type_name("FILE");
   command->add_option("--jobs", session->jobs, "Threads (default: one per core)")
@@ -78,7 +77,7 @@ Action add_application(CLI::App& app, const CommandContext& context) {
     };
     const std::vector<Json> results = application::run_session(*session);
     if (const char* path = std::getenv(result_variable); path != nullptr && !results.empty())
-      write_file(path, compact_text(results.back()));
+      platform::replace_file(path, compact_text(results.back()));  // in confirm's temporary folder
     const auto has = [&](const char* outcome) {
       return std::any_of(results.begin(), results.end(),
                          [&](const Json& result) { return result["outcome"] == outcome; });

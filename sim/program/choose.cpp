@@ -11,7 +11,8 @@
 #include "sim/choose/advice_words.hpp"
 #include "sim/input/file_names.hpp"
 #include "sim/program/common/commands.hpp"
-#include "sim/program/common/output_file.hpp"
+#include "sim/report/local_paths.hpp"
+#include "sim/report/output.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/text_page.hpp"
@@ -168,7 +169,7 @@ int show(const choose::JobSystem& system, const choose::Advice& advice, const Ch
   }
   Scenario story = has_symptom ? *advice.causes[options.show - 1].scenario : choose::story_of_job(system, found.option, *found.example, false);
   if (!options.save.empty()) {
-    if (const auto failed = write_file(options.save, file_text(to_json(story)))) return refuse(console, "choose", *failed);
+    if (const auto failed = write_scenario(options.save, to_json(story), "")) return refuse(console, "choose", *failed);
     story.file = options.save;
     story.name = stem_of(options.save);
   }
@@ -209,8 +210,8 @@ int choose_command(const ChooseOptions& options, const CommandContext& context) 
     budget = parse_typed_duration(options.budget).value;
     if (!budget || *budget <= Duration(0)) return refuse(console, "choose", "--budget: expected " + std::string(a_duration));
   }
-  if (!options.out.empty())
-    if (const auto wrong = cannot_write(options.out)) return refuse(console, "choose", "--out: " + *wrong);
+  if (const auto wrong = check_outputs({{"--out", options.out, FileKind::html}, {"--save", options.save, FileKind::scenario}}))
+    return refuse(console, "choose", *wrong);
 
   choose::Tried tried;
   try {
@@ -238,7 +239,8 @@ int choose_command(const ChooseOptions& options, const CommandContext& context) 
   // A partial result does not replace an earlier report.
   if (context.is_interrupted()) return interrupted;
   if (options.out.empty() || advice.is_partial) return status;
-  if (const auto failed = write_file(options.out, choose::advice_html(page))) return refuse(console, "choose", *failed);
+  const std::string html = without_local_paths(choose::advice_html(page), {options.file});
+  if (const auto failed = write_output(options.out, FileKind::html, html)) return refuse(console, "choose", *failed);
   return status;
 }
 

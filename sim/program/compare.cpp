@@ -6,9 +6,9 @@
 
 #include "sim/input/file_names.hpp"
 #include "sim/program/common/commands.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
 #include "sim/program/common/scenario_files.hpp"
+#include "sim/report/output.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/input/problem.hpp"
 #include "sim/input/units.hpp"
@@ -102,9 +102,7 @@ std::optional<CompareRequest> read_request(const CompareOptions& options, const 
   if (!options.out.empty()) {
     if (!has_extension(options.out, ".html") && !has_extension(options.out, ".htm"))
       return refuse("--out: expected a file that ends in .html, found " + quote_path(options.out));
-    for (const ComparedSide& side : comparison.sides)
-      if (is_same_file(options.out, side.file)) return refuse("--out would overwrite " + quote_path(side.file));
-    if (const std::optional<std::string> wrong = cannot_write(options.out)) return refuse("--out: " + *wrong);
+    if (const std::optional<std::string> wrong = check_outputs({{"--out", options.out, FileKind::html}})) return refuse(*wrong);
   }
   comparison.seed = parsed.options.seed.value_or(comparison.sides[0].scenario.seed);
   return request;
@@ -155,7 +153,7 @@ int compare_command(const CompareOptions& options, const CommandContext& context
   if (comparison.pairs > 0) console.out << (options.json ? comparison_json(comparison) : comparison_page(console, comparison));
   console.out.flush();
   if (comparison.pairs > 0 && !options.out.empty())
-    if (const auto wrong = write_file(options.out, comparison_html(comparison))) return refuse(console, "compare", *wrong);
+    if (const auto wrong = write_output(options.out, FileKind::html, comparison_html(comparison))) return refuse(console, "compare", *wrong);
   if (end == BatchEnd::complete) return as_expected;
   console.err << fmt::format("interrupted: {} of {} pairs had finished\n", comparison.pairs, request->runs);
   return interrupted;

@@ -20,9 +20,9 @@
 #include "sim/confirm/report.hpp"
 #include "sim/confirm/widening.hpp"
 #include "sim/program/application.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
 #include "sim/program/common/scenario_files.hpp"
+#include "sim/report/output.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/program_name.hpp"
 
@@ -120,30 +120,35 @@ std::optional<Scenario> read_with_lock(const std::string& file, const std::vecto
   return read ? std::optional(std::move(read->front())) : std::nullopt;
 }
 
-std::optional<std::string> obstacle_to_saving(const std::string& folder, const std::string& scenario) {
+std::vector<Output> outputs_in(const std::filesystem::path& folder) {
+  return {{"--out", folder / saved_files[0], FileKind::scenario},
+          {"--out", folder / saved_files[1], FileKind::svg},
+          {"--out", folder / saved_files[2], FileKind::svg},
+          {"--out", folder / saved_files[3], FileKind::real_run}};
+}
+
+std::optional<std::string> obstacle_to_saving(const std::string& folder) {
   std::error_code error;
-  const bool is_new = std::filesystem::create_directory(folder, error);
-  if (error) return fmt::format("--out: cannot create the folder {}: {}", quote_path(folder), error.message());
-  std::optional<std::string> problem;
-  for (const char* name : saved_files) {
-    const std::string path = std::filesystem::path(folder) / name;
-    if (!problem)
-      problem = is_same_file(path, scenario) ? "--out: this would overwrite the scenario itself" : cannot_write(path);
-  }
+  const bool is_new = !std::filesystem::exists(folder, error);
+  std::optional<std::string> problem = prepare_output_folder("--out", folder);
+  if (!problem) problem = check_outputs(outputs_in(folder));
   if (is_new) std::filesystem::remove(folder, error);
   return problem;
 }
 
 std::optional<std::string> save(const std::string& folder, const Plan& plan, const Run& real) {
-  std::error_code error;
-  std::filesystem::create_directory(folder, error);
+  if (auto problem = prepare_output_folder("--out", folder)) return problem;
   Scenario labelled = plan.scenario;
   labelled.title = "Simulated: " + (labelled.title.empty() ? labelled.name : labelled.title);
-  const std::array<std::string, saved_files.size()> contents = {
-      file_text(to_json(plan.scenario)), export_run(labelled, plan.simulated, ExportFormat::svg),
-      export_run(plan.scenario, real, ExportFormat::svg), export_run(plan.scenario, real, ExportFormat::jsonl)};
-  for (std::size_t i = 0; i < contents.size(); ++i)
-    if (auto problem = write_file(std::filesystem::path(folder) / saved_files[i], contents[i])) return problem;
+  const std::vector<Output> files = outputs_in(folder);
+  const auto write = [&files](std::size_t i, const std::string& text) {
+    return write_output(files[i].path, files[i].kind, text);
+  };
+  for (const auto& problem : {write_scenario(files[0].path, to_json(plan.scenario), plan.scenario.file),
+                              write(1, export_run(labelled, plan.simulated, ExportFormat::svg)),
+                              write(2, export_run(plan.scenario, real, ExportFormat::svg)),
+                              write(3, export_run(plan.scenario, real, ExportFormat::jsonl))})
+    if (problem) return problem;
   return std::nullopt;
 }
 
@@ -238,13 +243,12 @@ int confirm_command(const Arguments& arguments, const CommandContext& context) {
         "--lock-command is required: a lock file, as in 'python3 my_lock.py', or a worker, such as "
         "adapters/workers/redisson");
   const std::optional<std::string> file = find_one_scenario(arguments.path, context);
-  if (file && !arguments.out.empty())
-    if (const std::optional<std::string> problem = obstacle_to_saving(arguments.out, *file))
-      problems.push_back(*problem);
   const TemporaryFolder folder;
   std::optional<Preparation> preparation(std::in_place, folder);
   std::optional<Scenario> scenario;
   if (file && !plan.command.empty()) scenario = read_with_lock(*file, parsed.changes, plan.command, console);
+  if (!arguments.out.empty())
+    if (const std::optional<std::string> problem = obstacle_to_saving(arguments.out)) problems.push_back(*problem);
   if (scenario) {
     plan.scenario = std::move(*scenario);
     plan.scenario.seed = parsed.options.seed.value_or(plan.scenario.seed);
@@ -274,8 +278,7 @@ int confirm_command(const Arguments& arguments, const CommandContext& context) {
 namespace lockstep {
 
 Action add_confirm(CLI::App& app, const CommandContext& context) {
-  CLI::App* command =
-      app.add_subcommand("confirm", "Run a scenario with the real library on real servers, and compare");
+  CLI::App* command = app.add_subcommand("confirm", confirm_summary);
   command->footer(
       "Examples:\n"
       "  lockstep confirm found.json --lock-command 'python3 my_lock.py'\n"

@@ -1,6 +1,7 @@
 // `lockstep explain`: the cause of a failure, its thresholds, and what would have prevented it.
 #include "sim/search/explain/explain.hpp"
 #include "sim/input/typed_values.hpp"
+#include "sim/report/output.hpp"
 #include "sim/report/progress.hpp"
 
 #include <fmt/format.h>
@@ -11,7 +12,6 @@
 #include "sim/input/units.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/program/common/failure_command.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/program/common/timing_options.hpp"
 #include "sim/program/explain_breach.hpp"
 #include "sim/report/summary.hpp"
@@ -53,10 +53,10 @@ class ExperimentCommands {
     if (const ReadResult read = read_scenario_json(values, file, directory_of(file)); read.scenario)
       values = to_json(*read.scenario);
     values.erase("expect");  // it is that of the unchanged scenario
-    const std::string path = (std::filesystem::path(folder_) / fmt::format("experiment-{}.json", ++saved_)).string();
-    if (!problem)
-      problem = is_same_file(path, file) ? "--save: this would overwrite the scenario itself"
-                                         : write_file(path, file_text(values));
+    std::string path;
+    do path = (std::filesystem::path(folder_) / fmt::format("experiment-{}.json", ++saved_)).string();
+    while (is_protected(path, FileKind::scenario));
+    if (!problem) problem = write_scenario(path, std::move(values), file);
     return program_name() + " run " + shell_word(path) + lock_command_flag();
   }
 
@@ -162,12 +162,8 @@ int explain_command(const ChosenFailure& chosen, const ExplainArguments& argumen
   const explore::Timing timing = explore::parse_timing(texts.mode, texts.starts, texts.delays, problems);
   for (const std::string& problem : problems) refuse(context.console, "explain", "--" + problem);
   if (!problems.empty()) return bad_input;
-  if (!arguments.folder.empty()) {
-    std::error_code error;
-    std::filesystem::create_directories(arguments.folder, error);
-    if (error || cannot_write(arguments.folder + "/.probe"))
-      return refuse(context.console, "explain", "--save: cannot write to the folder " + quote_path(arguments.folder));
-  }
+  if (const auto problem = prepare_output_folder("--save", arguments.folder))
+    return refuse(context.console, "explain", *problem);
   const Typed<Duration> budget = parse_typed_duration(arguments.budget.empty() ? "24h" : arguments.budget);
   if (budget.value.value_or(0s) <= 0s)
     return refuse(context.console, "explain", "--budget: " + (budget.value ? "expected more than zero" : budget.error));
@@ -189,7 +185,7 @@ int explain_command(const ChosenFailure& chosen, const ExplainArguments& argumen
                                              : explanation_page(console, explanation, chosen, commands);
   if (chosen.out.empty())
     console.out << text;
-  else if (const auto problem = write_file(chosen.out, text))
+  else if (const auto problem = write_output(chosen.out, FileKind::explanation, text))
     return refuse(console, "explain", *problem);
   if (commands.problem) return refuse(console, "explain", *commands.problem);
   return explanation.is_complete || !context.is_interrupted() ? as_expected : interrupted;
@@ -216,7 +212,7 @@ Action add_explain(CLI::App& app, const CommandContext& context) {
       command->add_option("--save", arguments->folder, "The details, with each experiment saved as a scenario there")
           ->type_name("DIR");
   Action action = on_chosen_failure(
-      *command, context, "Write the details to this file instead of printing them",
+      *command, context, FileKind::explanation, "Write the details to this file instead of printing them",
       [arguments, context](const ChosenFailure& chosen) { return explain_command(chosen, *arguments, context); },
       [context](const ChosenFailure& chosen) { return explain_breach(chosen, context.console); });
   save->excludes("--json");

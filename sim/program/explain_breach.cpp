@@ -4,8 +4,8 @@
 
 #include "sim/analysis/contract/judge.hpp"
 #include "sim/child/lock_command.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/report/breach_lines.hpp"
+#include "sim/report/output.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/format/write.hpp"
 
@@ -71,7 +71,7 @@ int explain_breach(const ChosenFailure& chosen, Console console) {
                                              : breach_page(*breach, faults, scenario, console);
   if (chosen.out.empty())
     console.out << text;
-  else if (const auto problem = write_file(chosen.out, text))
+  else if (const auto problem = write_output(chosen.out, FileKind::explanation, text))
     return refuse(console, "explain", *problem);
   return expectation_failed;  // scripts tell by it that there is no violation, and so no thresholds
 }

@@ -10,15 +10,16 @@
 #include <iterator>
 
 #include "sim/child/lock_command.hpp"
+#include "sim/input/input_log.hpp"
 #include "sim/input/typed_values.hpp"
 #include "sim/input/units.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/lock_alone.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
 #include "sim/program/common/scenario_files.hpp"
 #include "sim/program/common/shard_option.hpp"
 #include "sim/program/common/timing_options.hpp"
+#include "sim/report/output.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/table.hpp"
 #include "sim/scenario/batch.hpp"
@@ -64,7 +65,6 @@ class ExploreCommand {
     const bool is_first = !ranks || ranks->is_first();
     if (ranks) console_.colour = false;
     read_arguments(ranks.get());
-    if (is_first) check_outputs();
     std::optional<explore::Exploration> search = arguments_.merge.empty() ? run_search(is_first) : read_journals();
     if (ranks) {
       std::vector<explore::ShardText> shards;
@@ -75,7 +75,7 @@ class ExploreCommand {
     }
     int status = bad_input;
     if (search && !arguments_.journal.empty())
-      write(arguments_.journal, explore::shard_text(*search, program_version()));
+      note(write_output(arguments_.journal, FileKind::search_journal, explore::shard_text(*search, program_version())));
     if (search && !arguments_.shard.empty()) {
       if (search->result.is_cut_short && !context_.is_interrupted())
         console_.out << "The time budget ended the search.\n";
@@ -145,24 +145,15 @@ class ExploreCommand {
     options_.shard = shard.value_or(Shard());
   }
 
+  void note(const std::optional<std::string>& problem) {
+    if (problem) problems_.push_back(*problem);
+  }
+
   /// Before the search, so that none of it is lost.
-  void check_outputs() {
-    std::error_code error;
-    if (!arguments_.out.empty() && problems_.empty()) {
-      std::filesystem::create_directories(arguments_.out, error);
-      if (error || cannot_write(arguments_.out + "/.probe"))
-        problems_.push_back("--out: cannot write to the folder " + quote_path(arguments_.out));
-    }
-    std::vector<std::string> inputs = arguments_.merge;
-    inputs.push_back(arguments_.path);
-    for (const auto& [option, path] : {std::pair("--junit", arguments_.junit), {"--journal", arguments_.journal}}) {
-      if (path.empty()) continue;
-      if (const std::optional<std::string> wrong = cannot_write(path))
-        problems_.push_back(fmt::format("{}: {}", option, *wrong));
-      for (const std::string& input : inputs)
-        if (!input.empty() && is_same_file(path, input))
-          problems_.push_back(fmt::format("{} would overwrite {}", option, quote_path(input)));
-    }
+  void prepare_outputs() {
+    note(check_outputs(
+        {{"--junit", arguments_.junit, FileKind::junit}, {"--journal", arguments_.journal, FileKind::search_journal}}));
+    if (problems_.empty()) note(prepare_output_folder("--out", arguments_.out));
   }
 
   std::optional<explore::Exploration> read_journals() {
@@ -174,9 +165,11 @@ class ExploreCommand {
         problems_.push_back("--merge: " + quote_path(path) + ": " + (error ? error.message() : "larger than 256 MiB"));
         continue;
       }
+      note_input(path);
       std::ifstream file(path, std::ios::binary);
       shards.push_back({quote_path(path), std::string(std::istreambuf_iterator<char>(file), {})});
     }
+    prepare_outputs();
     return explore::merge_shards(shards, problems_);
   }
 
@@ -195,10 +188,15 @@ class ExploreCommand {
       problems_.push_back("--faults: " + problem);
     for (const std::string& problem : explore::choose_reference(arguments_.against, *scenario, options_))
       problems_.push_back("--against: " + problem);
+    if (is_first) prepare_outputs();
     if (!problems_.empty() || (has_length && !read_scenario(changes))) return std::nullopt;
+    scenario->answer.clear();  // a journal may be passed on
     scenario->seed = run_.options.seed.value_or(scenario->seed);
     options_.random_runs = explore::usual_random_runs(*scenario, options_);
-    if (is_first && !arguments_.out.empty()) replays_ = explore::replay_saved(arguments_.out, *scenario, options_);
+    if (is_first && !arguments_.out.empty()) {
+      const InputLog earlier_results;  // which this search may replace
+      replays_ = explore::replay_saved(arguments_.out, *scenario, options_);
+    }
     const bool has_enough =
         options_.stops_at_first && std::any_of(replays_.begin(), replays_.end(), [this](const explore::Replay& one) {
           return std::any_of(one.findings.begin(), one.findings.end(), [this](const explore::Finding& finding) {
@@ -233,9 +231,8 @@ class ExploreCommand {
     return explore::Exploration{std::move(*scenario), options_, std::move(result)};
   }
 
-  void write(const std::string& path, const std::string& content) {
-    if (path.empty()) return;
-    if (const std::optional<std::string> failed = write_file(path, content)) problems_.push_back(*failed);
+  void save(const std::string& path, const Scenario& found, const explore::Exploration& search) {
+    if (!path.empty()) note(write_scenario(path, to_json(found), search.scenario.file));
   }
 
   int report(explore::Exploration& search) {
@@ -246,11 +243,10 @@ class ExploreCommand {
     search.options.counts_own_only = options_.counts_own_only;
     explore::finish(result, search.scenario, search.options);
     const explore::Report report{search, replays_, arguments_.out, seconds_until_stop_, context_.is_interrupted()};
-    for (const explore::Finding& finding : result.findings)
-      write(report.file_of(finding), file_text(to_json(finding.scenario)));
+    for (const explore::Finding& finding : result.findings) save(report.file_of(finding), finding.scenario, search);
     for (std::size_t i = 0; i < result.incidents.size(); ++i)
-      write(report.file_of_incident(i), file_text(to_json(result.incidents[i].scenario)));
-    write(arguments_.junit, report.junit_xml());
+      save(report.file_of_incident(i), result.incidents[i].scenario, search);
+    if (!arguments_.junit.empty()) note(write_output(arguments_.junit, FileKind::junit, report.junit_xml()));
     console_.out << (arguments_.json ? report.json_lines() : report.text(brief_unless(arguments_.details, console_)));
     if (arguments_.json && arguments_.details) console_.out << report.json_line_of_pass();
     if (arguments_.json) console_.err << plain(fmt::format("{}", fmt::join(report.summary(), " "))) << "\n";

@@ -5,14 +5,15 @@
 #include <memory>
 #include <ostream>
 
+#include "sim/input/input_log.hpp"
 #include "sim/kernel/assert.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/run_options.hpp"
 #include "sim/program/common/scenario_files.hpp"
 #include "sim/program/common/export_run.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/confirm/record/stored_run.hpp"
 #include "sim/input/suggestion.hpp"
+#include "sim/report/output.hpp"
 #include "sim/scenario/program_name.hpp"
 
 namespace lockstep {
@@ -121,10 +122,15 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
 
   const std::optional<Scenario> scenario = stored ? stored->scenario : read_one_scenario(options.path, context, parsed.changes);
   if (!scenario) return bad_input;
-  if (!options.out.empty() && is_same_file(options.out, scenario->file))
-    return refuse(console, "export", "--out would overwrite the scenario " + quote_path(options.out));
-  if (!options.out.empty() && !options.real.empty() && is_same_file(options.out, options.real))
-    return refuse(console, "export", "--out would overwrite the real run " + quote_path(options.out));
+  // Who asks for nothing in particular gets a picture to look at.
+  const bool names_file = options.out.empty() && options.format.empty();
+  const std::string file = !names_file ? options.out
+                                       : scenario->name + (options.real.empty() ? "" : "-real") +
+                                             (options.occasion.empty() ? "" : "-" + options.occasion) + ".svg";
+  const bool is_real_run = !options.real.empty() || (stored && !stored->run->test_failure);
+  const FileKind kind = is_real_run && wanted.format == ExportFormat::jsonl ? FileKind::real_run : kind_of(wanted.format);
+  note_input(options.real);
+  if (const auto problem = check_outputs({{names_file ? "the picture" : "--out", file, kind}})) return refuse(console, "export", *problem);
   if (wanted.format == ExportFormat::png && !context.draw_png)
     return become_viewer(context, "export", arguments_of(options), "--out timeline.svg writes the same timeline as SVG");
 
@@ -140,19 +146,13 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
   const std::string content = wanted.format == ExportFormat::png
                                   ? context.draw_png(*scenario, done, wanted.occasion)
                                   : export_run(*scenario, done, wanted.format, wanted.occasion);
-  if (!options.out.empty()) {
-    if (const std::optional<std::string> failed = write_file(options.out, content))
-      return refuse(console, "export", *failed);
-    return as_expected;
-  }
-  if (!options.format.empty()) {
+  if (file.empty()) {
     console.out << content;
     console.out.flush();
     return as_expected;
   }
-  // Who asks for nothing in particular gets a picture to look at.
-  const std::string file = scenario->name + (done.is_real && !stored ? "-real" : "") + (options.occasion.empty() ? "" : "-" + options.occasion) + ".svg";
-  if (const std::optional<std::string> failed = write_file(file, content)) return refuse(console, "export", *failed);
+  if (const std::optional<std::string> failed = write_output(file, kind, content)) return refuse(console, "export", *failed);
+  if (!names_file) return as_expected;
   console.out << "Wrote the timeline to " << file << " (open it in a browser). Other formats: --out " << scenario->name
               << ".png, .html, .mmd, ...\n";
   return as_expected;

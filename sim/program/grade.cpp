@@ -6,15 +6,17 @@
 #include <filesystem>
 #include <set>
 
+#include "sim/input/input_log.hpp"
+#include "sim/input/portable_file_stem.hpp"
+#include "sim/kernel/ascii.hpp"
 #include "sim/program/check.hpp"
 #include "sim/program/common/commands.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
 #include "sim/program/common/scenario_files.hpp"
+#include "sim/report/output.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/scenario/batch.hpp"
 #include "sim/scenario/format/settings.hpp"
-#include "sim/scenario/format/write.hpp"
 #include "sim/teach/classroom/entry_name.hpp"
 #include "sim/teach/classroom/file_list.hpp"
 #include "sim/teach/classroom/roster.hpp"
@@ -52,7 +54,7 @@ class GradeCommand {
       *roster_ = grading::find_roster(*exercise, arguments_.submissions, arguments_.zip_encoding, problems_);
     const std::vector<grading::HandIn>& students = roster_->students;
     const std::size_t jobs = read_jobs();
-    if (exercise) check_outputs(exercise->scenario.file);
+    if (exercise) prepare_outputs(exercise->scenario.file);
     if (!exercise || !problems_.empty()) return finish(bad_input);
 
     Progress progress(console_.err, console_.err_is_terminal, students.size(), "submissions");
@@ -61,7 +63,7 @@ class GradeCommand {
         [exercise, roster = roster_](std::size_t i) {
           return grading::grade(*exercise, [&] { return submission_of(*exercise, roster->students[i]); });
         },
-        [&](std::size_t i, grading::Grade&& grade) { add_row(students[i], std::move(grade)); },
+        [&](std::size_t i, grading::Grade&& grade) { add_row(*exercise, students[i], std::move(grade)); },
         {.progress = [&progress](std::size_t done) { progress.show(done); },
          .is_interrupted = context_.is_interrupted});
     progress.clear();
@@ -75,8 +77,8 @@ class GradeCommand {
       console_.out << (arguments_.out.empty()
                            ? "\nTo save a counterexample for each failure, add --out DIR.\n"
                            : "\nCounterexamples, for run and view, are in " + quote_path(arguments_.out) + ".\n");
-    write(arguments_.csv, gradebook_csv(rows_));
-    write(arguments_.junit, gradebook_junit(*exercise, rows_));
+    write(arguments_.csv, FileKind::grades, gradebook_csv(rows_));
+    write(arguments_.junit, FileKind::junit, gradebook_junit(*exercise, rows_));
     return finish(status_);
   }
 
@@ -105,44 +107,33 @@ class GradeCommand {
   }
 
   /// Before the work, so that none of it is lost.
-  void check_outputs(const std::string& exercise_file) {
-    std::vector<std::string> taken = {exercise_file};
-    taken.insert(taken.end(), roster_->disk_files.begin(), roster_->disk_files.end());
+  void prepare_outputs(const std::string& exercise_file) {
+    std::vector<std::string> inputs = roster_->disk_files;
+    inputs.push_back(exercise_file);
+    for (const std::string& input : inputs) note_input(input);  // submissions are read later
+    note(check_outputs({{"--csv", arguments_.csv, FileKind::grades}, {"--junit", arguments_.junit, FileKind::junit}}));
+    // The next grading would take the counterexamples for submissions.
     const auto holds_input = [this](const std::string& input) {
       return !grading::is_zip_name(input) &&
              is_same_file(arguments_.out, std::filesystem::absolute(input).parent_path().string());
     };
-    if (!arguments_.out.empty() && problems_.empty()) {
-      std::error_code error;
-      std::filesystem::create_directories(arguments_.out, error);
-      if (error || cannot_write(arguments_.out + "/.probe"))
-        problems_.push_back("--out: cannot write to the folder " + quote_path(arguments_.out));
-      else if (std::any_of(taken.begin(), taken.end(), holds_input))
-        problems_.push_back("--out: " + quote_path(arguments_.out) +
-                            " holds the exercise or submissions; name another folder");
-    }
-    for (const auto& [option, path] : {std::pair("--csv", arguments_.csv), {"--junit", arguments_.junit}}) {
-      if (path.empty()) continue;
-      if (const std::optional<std::string> wrong = cannot_write(path))
-        problems_.push_back(fmt::format("{}: {}", option, *wrong));
-      for (const std::string& other : taken)
-        if (is_same_file(path, other))
-          problems_.push_back(fmt::format("{} would overwrite {}", option, quote_path(other)));
-      taken.push_back(path);
+    if (!arguments_.out.empty() && std::any_of(inputs.begin(), inputs.end(), holds_input))
+      problems_.push_back("--out: " + quote_path(arguments_.out) +
+                          " holds the exercise or submissions; name another folder");
+    if (problems_.empty()) note(prepare_output_folder("--out", arguments_.out));
+  }
+
+  /// The folder may be copied to a system on which "Ada" and "ada" are one file.
+  std::string unused_file_for(const std::string& student) {
+    const std::string stem = portable_file_stem(student);
+    for (int copy = 1;; ++copy) {
+      const std::string name = copy == 1 ? stem : fmt::format("{}-{}", stem, copy);
+      std::string path = (std::filesystem::path(arguments_.out) / (name + ".json")).string();
+      if (saved_.insert(lower(name)).second && !is_protected(path, FileKind::scenario)) return path;
     }
   }
 
-  std::string unused_file_for(std::string student) {
-    constexpr std::size_t name_bytes_max = 200;
-    std::replace(student.begin(), student.end(), '/', '_');
-    student.erase(0, student.find_first_not_of('.'));
-    student.resize(std::min(student.size(), name_bytes_max));
-    std::string name = student;
-    for (int copy = 2; !saved_.insert(name).second; ++copy) name = fmt::format("{}-{}", student, copy);
-    return (std::filesystem::path(arguments_.out) / (name + ".json")).string();
-  }
-
-  void add_row(const grading::HandIn& hand_in, grading::Grade grade) {
+  void add_row(const grading::Exercise& exercise, const grading::HandIn& hand_in, grading::Grade grade) {
     using Result = grading::Grade::Result;
     if (grade.result == Result::defect) status_ = defect;
     if (grade.result != Result::pass && status_ == as_expected) status_ = expectation_failed;
@@ -150,15 +141,20 @@ class GradeCommand {
     std::string saved;
     if (grade.counterexample && !arguments_.out.empty()) {
       saved = unused_file_for(hand_in.student);
-      write(saved, file_text(Json::parse(compact_text(*grade.counterexample))));  // a file's name may be no UTF-8
+      // A file's name may be no UTF-8.
+      note(write_scenario(saved, Json::parse(compact_text(*grade.counterexample)), exercise.scenario.file));
+      note_input(saved);  // this system may take yet other names for the same one
     }
     grade.counterexample.reset();
     rows_.push_back({{hand_in.student, hand_in.answer.path}, std::move(grade), std::move(saved), hand_in.note});
   }
 
-  void write(const std::string& path, const std::string& content) {
-    if (path.empty()) return;
-    if (const std::optional<std::string> failed = write_file(path, content)) problems_.push_back(*failed);
+  void note(const std::optional<std::string>& problem) {
+    if (problem) problems_.push_back(*problem);
+  }
+
+  void write(const std::string& path, FileKind kind, const std::string& content) {
+    if (!path.empty()) note(write_output(path, kind, content));
   }
 
   const GradeArguments& arguments_;

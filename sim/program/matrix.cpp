@@ -1,4 +1,5 @@
 // `lockstep matrix`: which lock breaks under which fault?
+#include "sim/report/output.hpp"
 #include "sim/search/matrix/matrix.hpp"
 
 #include <fmt/format.h>
@@ -13,7 +14,6 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/child/lock_command.hpp"
 #include "sim/program/common/commands.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/report.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
@@ -91,7 +91,9 @@ int show(const Options& options, const Console& console) {
   std::optional<Scenario> story = matrix::story_of(*lock, trouble->trouble, options.fenced, options.watches);
   if (!story) return refuse(console, "matrix", fmt::format("--show: {} has no replica to fail over to", lock->name));
   if (!options.save.empty()) {
-    if (const auto failed = write_file(options.save, file_text(to_json(*story)))) return refuse(console, "matrix", *failed);
+    std::optional<std::string> failed = check_outputs({{"--save", options.save, FileKind::scenario}});
+    if (!failed) failed = write_scenario(options.save, to_json(*story), "");
+    if (failed) return refuse(console, "matrix", *failed);
     story->file = options.save;
   }
   console.out << full_report(console, summarise_with_cause(*story, run(*story)), {});

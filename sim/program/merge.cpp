@@ -6,8 +6,8 @@
 
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/sweep_results.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/input/problem.hpp"
+#include "sim/report/output.hpp"
 #include "sim/sweep/report/journal.hpp"
 #include "sim/sweep/report/stored_sweep.hpp"
 
@@ -31,14 +31,6 @@ struct MergeOptions {
 int merge_command(const MergeOptions& options, const CommandContext& context) {
   const Console& console = context.console;
   const auto refuse = [&](const std::string& sentence) { return lockstep::refuse(console, "merge", sentence); };
-  std::vector<std::string> inputs = options.journals;
-  if (!options.into.empty()) {
-    for (const std::string& journal : options.journals)
-      if (is_same_file(options.into, journal)) return refuse("--journal would overwrite " + quote_path(journal));
-    inputs.push_back(options.into);
-  }
-  if (const std::optional<std::string> wrong = wrong_with(*options.output, inputs)) return refuse(*wrong);
-
   std::optional<JournalContent> all;
   for (const std::string& path : options.journals) {
     ReadJournal read = read_journal(path);
@@ -73,18 +65,10 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
   for (const std::string& problem : made.problems) console.err << problem;
   if (!made.problems.empty()) return bad_input;
 
-  if (!options.into.empty()) {
-    const ReadJournal there = read_journal(options.into);
-    if (!there.content || there.content->lines > 0) return refuse(quote_path(options.into) + " already exists");
-    JournalWriter writer;
-    std::optional<std::string> wrong = writer.open(options.into);
-    if (!wrong) wrong = writer.write_head(all->head);
-    if (!wrong) wrong = writer.write_plan(*all->plan, all->point_keys);
-    for (const auto& [key, batches] : all->batches)
-      for (const Batch& batch : batches)
-        if (!wrong) wrong = writer.write_batch(key, batch);
-    if (wrong) return refuse(*wrong);
-  }
+  std::optional<std::string> problem = check_outputs({{"--journal", options.into, FileKind::irreplaceable}});
+  if (!problem) problem = wrong_with(*options.output, options.into);
+  if (!problem && !options.into.empty()) problem = write_output(options.into, FileKind::irreplaceable, journal_text(*all));
+  if (problem) return refuse(*problem);
 
   const Schedule schedule(*plan, stored_batches(*all, made.points));
   SweepReport report = stored_report(*all, *plan, made, schedule);
@@ -95,11 +79,12 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
     if (!options.partial) return refuse(missing + ". Use --partial to report them anyway");
     report.incomplete = "Incomplete: " + missing + ".";
   }
-  if (const std::optional<std::string> wrong = publish(*options.output, report, console)) return refuse(*wrong);
+  problem = publish(*options.output, report, console);
   SweepResults results(*options.output);
   results.add(report);
   console.out << results.closing(plan->is_experiment());
-  return results.finish(console);
+  const ExitStatus status = results.finish(console);
+  return problem ? refuse(*problem) : status;
 }
 
 }  // namespace

@@ -1,4 +1,5 @@
 // `lockstep run`: scenarios in, verdicts out.
+#include "sim/report/output.hpp"
 #include "sim/scenario/cost/costs.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/report/caveat_lines.hpp"
@@ -18,7 +19,6 @@
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/export_run.hpp"
 #include "sim/program/common/junit.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
 #include "sim/program/common/scenario_files.hpp"
 #include "sim/report/progress.hpp"
@@ -222,15 +222,12 @@ class Printer {
   std::vector<Summary> summaries_;  // for --junit
 };
 
-std::optional<std::string> problem_with_ci_output(const RunCommandOptions& options, const std::vector<std::string>& files) {
+ExportFormat format_of_trace(const RunCommandOptions& options) { return format_for_file(options.trace).value_or(ExportFormat::jsonl); }
+
+std::optional<std::string> problem_with_outputs(const RunCommandOptions& options) {
   if (!options.annotations.empty() && options.annotations != "github")
     return "--annotations: expected \"github\", found " + quote(options.annotations);
-  if (options.junit.empty()) return std::nullopt;
-  for (const std::string& file : files)
-    if (is_same_file(options.junit, file)) return "--junit would overwrite the scenario " + quote_path(options.junit);
-  if (!options.trace.empty() && is_same_file(options.junit, options.trace)) return "--junit and --trace name the same file";
-  if (const std::optional<std::string> wrong = cannot_write(options.junit)) return "--junit: " + *wrong;
-  return std::nullopt;
+  return check_outputs({{"--junit", options.junit, FileKind::junit}, {"--trace", options.trace, kind_of(format_of_trace(options))}});
 }
 
 /// Annotates the errors and writes the JUnit file, if they are asked for. False: it could not, and has said so.
@@ -240,7 +237,7 @@ bool report_to_ci(const RunCommandOptions& options, const Console& console, cons
   if (!options.annotations.empty())
     for (const FileError& error : errors) console.out << github_annotation(error);
   if (options.junit.empty()) return true;
-  const auto failed = write_file(options.junit, junit_xml(summaries, changes, options.timing, errors, unfinished));
+  const auto failed = write_output(options.junit, FileKind::junit, junit_xml(summaries, changes, options.timing, errors, unfinished));
   if (failed) refuse(console, "run", *failed);
   return !failed;
 }
@@ -274,7 +271,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
   std::vector<FileError> errors;
   for (const std::string& problem : found.problems) errors.push_back({"", problem});
   std::optional<std::vector<Scenario>> scenarios = read_scenarios(found.files, console, parsed.changes, &errors);
-  if (const auto problem = problem_with_ci_output(options, found.files)) return refuse(console, "run", *problem);
+  if (const auto problem = problem_with_outputs(options)) return refuse(console, "run", *problem);
   if (!errors.empty()) {
     report_to_ci(options, console, {}, "", errors, found.files);
     return bad_input;
@@ -296,11 +293,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
     if (scenarios->size() != 1)
       return refuse(console, "run", fmt::format("--trace takes one scenario, found {}; name the file whose trace you want",
                                          scenarios->size()));
-    if (is_same_file(options.trace, scenarios->front().file))
-      return refuse(console, "run", "--trace would overwrite the scenario " + quote_path(options.trace));
-    if (const std::optional<std::string> wrong = cannot_write(options.trace))
-      return refuse(console, "run", "--trace: " + *wrong);
-    work->format = format_for_file(options.trace).value_or(ExportFormat::jsonl);
+    work->format = format_of_trace(options);
     if (work->format == ExportFormat::png)
       return refuse(console, "run", "--trace writes no PNG; use: lockstep export " + options.paths.front() + " --out " + options.trace);
   }
@@ -348,10 +341,9 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
     return interrupted;
   }
   printer.finish(stopwatch.seconds(), std::min(jobs, count));
-  if (work->format) {
-    if (const std::optional<std::string> failed = write_file(options.trace, exported)) return refuse(console, "run", *failed);
-  }
-  if (!report_to_ci(options, console, printer.summaries(), parsed.options.changes)) return bad_input;
+  const std::optional<std::string> unsaved = work->format ? write_output(options.trace, kind_of(*work->format), exported) : std::nullopt;
+  if (unsaved) refuse(console, "run", *unsaved);
+  if (!report_to_ci(options, console, printer.summaries(), parsed.options.changes) || unsaved) return bad_input;
   return printer.all_ok() ? as_expected : expectation_failed;
 }
 

@@ -1,4 +1,5 @@
 // `lockstep schema`: the JSON Schema of a scenario file, for editors, and the tables of its reference page.
+#include "sim/platform/files.hpp"
 #include "sim/scenario/format/schema.hpp"
 
 #include <CLI/CLI.hpp>
@@ -16,7 +17,7 @@ namespace {
 
 int rewrite(const std::string& file, const CommandContext& context) {
   std::ostringstream old;
-  if (!(old << std::ifstream(file).rdbuf()) || !(std::ofstream(file) << with_tables(old.str()))) {
+  if (!(old << std::ifstream(file).rdbuf()) || !platform::replace_file(file, with_tables(old.str())).empty()) {
     context.console.err << "lockstep schema: cannot read and write " << file << "\n";
     return bad_input;
   }

@@ -1,5 +1,7 @@
 // `lockstep shrink`: a smaller scenario that fails for the same reason.
 #include "sim/search/shrink/shrink.hpp"
+#include "sim/report/output.hpp"
+#include "sim/scenario/format/outside_files.hpp"
 
 #include <fmt/format.h>
 
@@ -7,7 +9,6 @@
 
 #include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/program/common/failure_command.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/report/programs.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/scenario/format/write.hpp"
@@ -47,9 +48,12 @@ int shrink_command(const ChosenFailure& chosen, bool faults_only, const CommandC
   const Run small = run(shrunk.scenario);
   for (const Failure& one : failures_in(small))
     if (one.mechanism == chosen.failure.mechanism) failure = with_tested_cause(shrunk.scenario, small, one);
-  const Json saved = to_json(with_expectations(shrunk.scenario));
+  Json saved = to_json(with_expectations(shrunk.scenario));
   if (!chosen.out.empty())
-    if (const auto problem = write_file(chosen.out, file_text(saved))) return refuse(console, "shrink", *problem);
+    if (const auto problem = write_scenario(chosen.out, saved, chosen.scenario.file))
+      return refuse(console, "shrink", *problem);
+  saved.erase("answer");
+  name_outside_files(saved, chosen.scenario.file);
   if (chosen.wants_json)
     console.out << compact_text(Json{{"check", name_of(failure.check)},
                                      {"mechanism", name_of(failure.mechanism)},
@@ -76,7 +80,7 @@ Action add_shrink(CLI::App& app, const CommandContext& context) {
   auto faults_only = std::make_shared<bool>(false);
   command->add_flag("--faults-only", *faults_only, "Only drop and round faults; keep clients, nodes and steps");
   return on_chosen_failure(
-      *command, context, "Save the shrunk scenario, with its violations as expectations",
+      *command, context, FileKind::scenario, "Save the shrunk scenario, with its violations as expectations",
       [faults_only, context](const ChosenFailure& chosen) { return shrink_command(chosen, *faults_only, context); });
 }
 

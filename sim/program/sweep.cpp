@@ -9,9 +9,10 @@
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/shard_option.hpp"
 #include "sim/program/common/sweep_results.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
 #include "sim/program/common/scenario_files.hpp"
+#include "sim/report/chart_scale.hpp"
+#include "sim/report/output.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/table.hpp"
 #include "sim/input/problem.hpp"
@@ -23,6 +24,7 @@
 #include "sim/sweep/ranks/ranks.hpp"
 #include "sim/sweep/report/journal.hpp"
 #include "sim/sweep/report/program_version.hpp"
+#include "sim/sweep/report/rows_csv.hpp"
 #include "sim/sweep/report/stored_sweep.hpp"
 #include "sim/sweep/report/table.hpp"
 #include "sim/sweep/engine/crew.hpp"
@@ -177,6 +179,9 @@ std::optional<SweepRequest> read_request(const SweepOptions& options, const Comm
 /// The request's plan for one file, with its points. `journal` may have the scenario as an earlier release wrote it.
 PlannedExperiment plan_file(const std::string& file, ReadValues values, SweepPlan plan, bool has_runs,
                             const JournalContent& journal) {
+  // A journal may be passed on. But one that has the answer already identifies its runs by it.
+  if (values.json && values.json->is_object() && !(journal.plan && journal.plan->contains(Json::json_pointer("/scenario/answer"))))
+    values.json->erase("answer");
   if (values.json && has_experiment(*values.json)) {
     PlannedExperiment planned = plan_experiment(std::move(*values.json), file, plan);
     if (has_runs) planned.plan.runs = plan.runs;
@@ -215,10 +220,10 @@ std::optional<std::string> read_stored(const std::string& path, JournalContent& 
   return std::nullopt;
 }
 
-/// Runs one plan, and hands its report to `conclude`, which returns what went wrong. A shard has no report.
+/// Runs one plan, and hands its report to `conclude`. A shard has no report.
 int run_plan(const PlannedExperiment& planned, const SweepRequest& request, const SweepOptions& options,
              const CommandContext& context, JournalContent& journal, Ranks* ranks,
-             const std::function<std::optional<std::string>(const SweepReport&)>& conclude) {
+             const std::function<void(const SweepReport&)>& conclude) {
   const Console& console = context.console;
   const auto refuse = [&](const std::string& sentence) { return lockstep::refuse(console, "sweep", sentence); };
   const SweepPlan& plan = planned.plan;
@@ -308,7 +313,7 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
     report.incomplete =
         fmt::format("Incomplete: {} after {} of {} runs.", was_interrupted ? "interrupted" : "the time budget ran out",
                     schedule.runs_done(), schedule.runs_planned());
-  if (const std::optional<std::string> wrong = conclude(report)) return refuse(*wrong);
+  conclude(report);
   if (end.stopped && was_interrupted) {
     console.err << "interrupted: the report covers the finished runs"
                 << (writer.is_open() ? "; run the same command to resume\n" : "\n");
@@ -318,16 +323,18 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
 }
 
 /// What is wrong with the files that the options name.
-std::optional<std::string> wrong_with_files(const SweepOptions& options, std::vector<std::string> inputs, bool is_folder) {
+std::optional<std::string> wrong_with_files(const SweepOptions& options, bool is_folder) {
   if (is_folder && (!options.journal.empty() || !options.output->files.empty()))
     return "--out and --journal are for one experiment: name its file, or use --json or --junit";
   if (is_folder && !(options.output->runs_csv.empty() && options.output->acquires_csv.empty()))
     return "--runs-csv and --acquires-csv are for one experiment: name its file";
-  if (!options.journal.empty()) {
-    if (is_same_file(options.journal, inputs.front())) return "--journal would overwrite the scenario " + quote_path(inputs.front());
-    inputs.push_back(options.journal);
-  }
-  return wrong_with(*options.output, inputs);
+  return std::nullopt;
+}
+
+/// A stopping rule may end the sweep with fewer rows.
+std::optional<std::string> too_many_rows(const SweepOutput& output, const PlannedExperiment& planned) {
+  if (output.runs_csv.empty() || planned.plan.rules.any() || planned.plan.runs * planned.points.size() <= csv_rows_max) return std::nullopt;
+  return fmt::format("--runs-csv: expected at most {} rows; use fewer runs", grouped(csv_rows_max));
 }
 
 int sweep_command(const SweepOptions& options, const CommandContext& context) {
@@ -351,7 +358,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   std::error_code error;
   const bool is_folder = options.paths.size() > 1 || std::filesystem::is_directory(options.paths.front(), error);
   JournalContent journal;
-  std::optional<std::string> wrong = wrong_with_files(options, found.files, is_folder);
+  std::optional<std::string> wrong = wrong_with_files(options, is_folder);
   if (!wrong && !options.journal.empty()) wrong = read_stored(options.journal, journal);
   if (wrong) return refuse(*wrong);
 
@@ -371,15 +378,17 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
     results.add_error(file, problems);
     is_valid = false;
   }
+  if (const auto problem = wrong_with(output, options.journal)) return refuse(*problem);
   if (!is_valid) return results.finish(console);
   if (plans.empty()) return refuse("none of these files has an \"experiment\"; a plain sweep takes one scenario file");
+  if (const auto problem = too_many_rows(output, plans.front())) return refuse(*problem);
 
-  const auto conclude = [&](const SweepReport& report) -> std::optional<std::string> {
+  bool has_lost_file = false;
+  const auto conclude = [&](const SweepReport& report) {
     results.add(report);
-    if (is_folder && !output.json && !output.details) return std::nullopt;
-    std::optional<std::string> failed = publish(output, report, console);
+    if (is_folder && !output.json && !output.details) return;
+    if (const std::optional<std::string> failed = publish(output, report, console)) has_lost_file = refuse(*failed) == bad_input;
     if (is_folder && !output.json && !output.quiet) console.out << "\n";
-    return failed;
   };
   for (const PlannedExperiment& planned : plans) {
     try {
@@ -393,7 +402,8 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   }
   console.out << (is_folder && !output.quiet && !output.json ? results.table(console, found.files.size() - plans.size())
                                                              : results.closing(plans.front().plan.is_experiment()));
-  return results.finish(console);
+  const ExitStatus status = results.finish(console);
+  return has_lost_file ? bad_input : status;
 }
 
 }  // namespace

@@ -10,6 +10,7 @@
 #include "sim/kernel/phrases.hpp"
 #include "sim/report/cause_json.hpp"
 #include "sim/report/caveat_lines.hpp"
+#include "sim/report/seed_text.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/input/json_text.hpp"
 #include "sim/scenario/program_name.hpp"
@@ -446,7 +447,7 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
 
   Json line = {{"scenario", summary.name},
                {"file", summary.file},
-               {"seed", summary.seed},
+               {"seed", seed_json(summary.seed)},
                {"digest", to_hex(summary.digest)},
                {"simulated_ns", summary.simulated.count()},
                {"events", summary.counters.events},

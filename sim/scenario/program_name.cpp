@@ -1,10 +1,16 @@
 #include "sim/scenario/program_name.hpp"
 
+#include <cstdlib>
 #include <filesystem>
 
 #include "sim/platform/system.hpp"
 
 namespace lockstep {
+namespace {
+
+std::string given_program_name;
+
+}  // namespace
 
 const std::string& installed_data_folder() {
   static const std::string folder = [] {
@@ -18,6 +24,24 @@ const std::string& installed_data_folder() {
 
 bool is_installed() { return !installed_data_folder().empty(); }
 
-std::string program_name() { return is_installed() ? "lockstep" : "./lockstep"; }
+std::string program_name() {
+  return !given_program_name.empty() ? given_program_name : is_installed() ? "lockstep" : "./lockstep";
+}
+
+void set_program(const std::string& path, const std::string& script) {
+  if (is_installed() || path.empty()) return;
+  // In any other folder, ./lockstep is missing, or is a stranger's program.
+  namespace fs = std::filesystem;
+  std::error_code error;
+  const char* const called_as = std::getenv("LOCKSTEP_CALLED_AS");  // the script sets it
+  if (fs::equivalent("lockstep", path, error) || fs::equivalent("lockstep", script, error)) {
+    given_program_name = "./lockstep";
+  } else if (called_as != nullptr && fs::equivalent(called_as, script, error)) {
+    given_program_name = platform::shell_word(called_as);
+  } else {
+    const fs::path way = fs::path(path).lexically_relative(fs::current_path(error));
+    given_program_name = platform::shell_word(!way.empty() && *way.begin() != ".." ? ("." / way).string() : path);
+  }
+}
 
 }  // namespace lockstep

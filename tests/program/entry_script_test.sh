@@ -100,6 +100,12 @@ rm tree/build/quick/bin/lockstep-plain
 status 5 entry list
 rm tree/no-imgui
 
+# Help never builds, whether or not there is a program.
+forget
+status 0 entry sweep --help
+says out "./lockstep view"
+not_called cmake
+
 # The viewer is added to the same build, and so is what a program says that it needs.
 forget
 status 5 entry --needs=sweeps run one.json

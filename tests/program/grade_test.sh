@@ -168,3 +168,11 @@ fi
 for format in html svg mmd txt jsonl; do step "$lockstep" export overrun --out "found/page.$format"; done
 step "$lockstep" sweep overrun --runs 2 --out found/sweep.html
 if grep -r 'ttl=20s' found; then fail "an export or a counterexample has the answer"; fi
+
+# Each student's counterexample has a name of its own on Windows and macOS too.
+rm -rf names saved-names
+mkdir names
+for student in Ada ada Con a:b 'wh?'; do cp "$source_folder"/scenarios/*/overrun.json "names/$student.json"; done
+status 1 "$lockstep" grade overrun names --out saved-names
+[ "$(cd saved-names && LC_ALL=C && echo ./*)" = "./Ada.json ./_Con.json ./a_b.json ./ada-2.json ./wh_.json" ] ||
+  fail "other names: $(ls saved-names)"

@@ -2,7 +2,7 @@
 . "$(dirname "$0")/support.sh"
 write_stories
 cp calm.json untouched.json
-rm -rf out.svg out.jsonl folder link.csv
+rm -rf out.* folder link.csv ./*.xml ./*.jsonl
 
 status 0 "$lockstep" export calm.json --out out.svg
 says out.svg "<svg"
@@ -27,24 +27,27 @@ if [ -x "$(dirname "$lockstep")/lockstep-viz" ]; then
   status 0 "$lockstep" export calm.json --for slide --seed 3 --out slide.png
   [ "$(od -An -tu1 -j16 -N8 slide.png | tr -s ' ' | sed 's/^ //; s/ $//')" = "0 0 7 128 0 0 4 56" ] ||
     fail "slide.png is not 1920 by 1080"
+  status 2 "$lockstep" view calm.json --screenshot calm.json
+  says err "would overwrite"
 else
   status 2 "$lockstep" export calm.json --out slide.png
   says err "--out timeline.svg"
 fi
 
 # An existing file is replaced, and what a link leads to rather than the link.
-ln -s out.jsonl link.csv
+status 0 "$lockstep" export disappointed.json --until 1ms --out out.csv
+ln -s out.csv link.csv
 status 0 "$lockstep" export calm.json --out link.csv
 [ -L link.csv ] || fail "the link is gone"
-says out.jsonl "acquire_started"
+says out.csv "release_started"
 status 0 "$lockstep" export calm.json --format csv --out /dev/stdout
 says out "acquire_started"
 
 status 2 "$lockstep" export calm.json --format text --out calm.json
-says err "would overwrite the scenario"
+says err "which this command reads"
 ln -f calm.json another-name.json
 status 2 "$lockstep" run calm.json --trace another-name.json
-says err "would overwrite the scenario"
+says err "which this command reads"
 cmp calm.json untouched.json || fail "the scenario was overwritten"
 status 2 "$lockstep" run calm.json disappointed.json --trace out.svg
 says err "--trace takes one scenario"
@@ -54,6 +57,27 @@ status 2 "$lockstep" export calm.json --format text --out folder
 says err "it is a folder"
 status 2 "$lockstep" export calm.json --format text --out nowhere/out.txt
 says err "cannot write"
-for leftover in ./*.unfinished; do
+for leftover in ./.lockstep-*; do
   [ ! -e "$leftover" ] || fail "left behind: $leftover"
 done
+
+# A reader that leaves early does not cost the files.
+mkfifo out.pipe
+exec 3<>out.pipe 4>out.pipe 3<&-
+"$lockstep" run calm.json --junit piped.xml >&4
+"$lockstep" sweep calm.json --runs 2 --out out.html --journal one.jsonl >&4
+exec 4>&-
+says piped.xml "</testsuites>"
+says out.html "</html>"
+
+status 2 "$lockstep" sweep calm.json --runs 5000001 --runs-csv out.rows
+says err "--runs-csv: expected at most"
+status 2 "$lockstep" merge one.jsonl --journal calm.json/all.jsonl
+says err "Not a directory"
+# A merge that runs out of space leaves nothing that would block the next one.
+if (trap '' XFSZ && ulimit -f 1 && "$lockstep" merge one.jsonl --quiet --journal all.jsonl 2>/dev/null); then fail "it did not run out"; fi
+status 0 "$lockstep" merge one.jsonl --journal all.jsonl
+
+sed 's/"alice"/"-x"/' calm.json >formula.json
+status 0 "$lockstep" export formula.json --format csv
+says out ",'-x,"

@@ -27,7 +27,12 @@ builds run --json
 is_empty units
 digests <out >found
 "$lockstep" run --json | digests | cmp - found
-builds confirm --help
+for command in '' confirm; do
+  builds $command --help
+  says out "real servers"
+  is_empty units
+done
+builds generate man
 says units lockstep_application
 grep -v /lockstep.dir/ compiled | sort | uniq -d >twice # main() learns of the further commands
 is_empty twice

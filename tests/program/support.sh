@@ -3,6 +3,8 @@ set -eu
 lockstep=$1
 source_folder=$2
 here=$(dirname "$0")
+# As in a clone, so that the commands which reports suggest do not depend on where the build is.
+[ -e lockstep ] || ln -sf "$lockstep" lockstep
 
 fail() {
   printf 'FAILED: %s\n' "$*" >&2

@@ -10,7 +10,7 @@
 
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/export_run.hpp"
-#include "sim/program/common/output_file.hpp"
+#include "sim/report/output.hpp"
 
 using namespace lockstep;
 using Catch::Matchers::ContainsSubstring;
@@ -232,18 +232,31 @@ TEST_CASE("an output never replaces the scenario it comes from", "[command_line]
   CHECK(call({"export", file, "--format", "text", "--out", file}).status == 2);
   CHECK(call({"run", file, "--trace", file}).status == 2);
   CHECK_THAT(call({"run", file, "--trace", folder / "../" + file.substr(file.find("lockstep-test"))}).err,
-             ContainsSubstring("--trace would overwrite the scenario"));
+             ContainsSubstring("which this command reads"));
   CHECK(content_of(file) == calm);
 }
 
 TEST_CASE("a file is written whole and leaves nothing beside it", "[command_line]") {
   const Folder folder;
-  const std::string path = folder.file("old.txt", "old");
-  CHECK_FALSE(write_file(path, "new").has_value());
-  CHECK(content_of(path) == "new");
+  const std::string path = folder.file("old.svg", "<svg old");
+  CHECK_FALSE(write_output(path, FileKind::svg, "<svg new").has_value());
+  CHECK(content_of(path) == "<svg new");
+  CHECK(write_output(folder / "nowhere/x.svg", FileKind::svg, "<svg new").has_value());
   CHECK(folder.size() == 1);
-  CHECK(write_file(folder / "nowhere/x.txt", "new").has_value());
-  CHECK(write_file(folder / ".", "new").has_value());
+}
+
+TEST_CASE("a result is kept beside a path that has become unusable during the work", "[command_line]") {
+  const Folder folder;
+  REQUIRE_FALSE(check_outputs({{"--out", folder / "a.svg", FileKind::svg}, {"--out", folder / "b.svg", FileKind::svg}}));
+  std::filesystem::create_directory(folder / "a.svg");
+  folder.file("b.svg", "notes");
+  folder.file("b-new.svg", "<svg earlier");
+  CHECK_THAT(write_output(folder / "a.svg", FileKind::svg, "<svg a").value_or(""), ContainsSubstring("a-new.svg"));
+  CHECK_THAT(write_output(folder / "b.svg", FileKind::svg, "<svg b").value_or(""), ContainsSubstring("b-new-2.svg"));
+  CHECK(content_of(folder / "a-new.svg") == "<svg a");
+  CHECK(content_of(folder / "b-new-2.svg") == "<svg b");
+  CHECK(content_of(folder / "b.svg") == "notes");
+  CHECK(content_of(folder / "b-new.svg") == "<svg earlier");
 }
 
 TEST_CASE("the same scenario and seed give the same answer, whatever the number of jobs", "[command_line]") {

@@ -4,7 +4,7 @@
 
 #include <cstdlib>
 
-#include "viz/document/disk.hpp"
+#include "sim/report/output.hpp"
 
 namespace lockstep::viz {
 
@@ -18,7 +18,7 @@ std::string png_of(const Image& image) {
 }
 
 bool write_png(const Image& image, const std::string& path) {
-  return replace_file(path, png_of(image)).empty();
+  return !write_output(path, FileKind::png, png_of(image));
 }
 
 double difference(const Image& a, const Image& b, int tolerance) {

@@ -14,6 +14,7 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/confirm/record/fact_rules.hpp"
 #include "sim/confirm/record/stored_run.hpp"
+#include "sim/input/input_log.hpp"
 #include "sim/input/plain_text.hpp"
 #include "sim/kernel/random.hpp"
 #include "sim/scenario/format/reader.hpp"
@@ -320,6 +321,7 @@ class RunFileReader {
 std::string load(const std::string& path, std::string& bytes) {
   std::error_code error;
   if (std::filesystem::is_directory(path, error)) return "is a folder; expected the file real.jsonl in it";
+  note_input(path);
   std::ifstream in(path, std::ios::binary);
   if (!in) return std::filesystem::exists(path, error) ? "cannot be read" : "there is no such file";
   std::array<char, 65536> block{};

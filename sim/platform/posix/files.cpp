@@ -42,16 +42,23 @@ int write_in_place(const std::string& path, std::string_view bytes, off_t old_si
   return close_after(file, error);
 }
 
-int write_and_rename(std::filesystem::path target, std::string_view bytes, const struct stat* old) {
+/// Follows `target` if it is a symbolic link, and creates a new file beside it. Returns a descriptor, or -1 with errno.
+int create_beside(std::filesystem::path& target, std::string& temporary, mode_t mode) {
   std::error_code unknown;
   constexpr int links_max = 40;  // as Linux
   for (int links = 0; std::filesystem::is_symlink(target, unknown); ++links) {
-    if (links == links_max) return ELOOP;
+    errno = ELOOP;
+    if (links == links_max) return -1;
     target = target.parent_path() / std::filesystem::read_symlink(target, unknown);
   }
-  std::string temporary = target.parent_path() / fmt::format(".lockstep-{}.new", ::getpid());
+  temporary = target.parent_path() / fmt::format(".lockstep-{}.new", ::getpid());
   while (std::filesystem::exists(temporary, unknown)) temporary += '~';
-  const int file = ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, old != nullptr ? 0600 : 0666);
+  return ::open(temporary.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, mode);
+}
+
+int write_and_rename(std::filesystem::path target, std::string_view bytes, const struct stat* old) {
+  std::string temporary;
+  const int file = create_beside(target, temporary, old != nullptr ? 0600 : 0666);
   if (file < 0) return errno;
   int error = 0;
   if (old != nullptr && (::fchown(file, old->st_uid, old->st_gid) != 0 || ::fchmod(file, old->st_mode & 07777) != 0))
@@ -70,8 +77,7 @@ int write_safely(const std::string& path, std::string_view bytes) {
 #endif
   struct stat old = {};
   if (::stat(path.c_str(), &old) != 0) return write_and_rename(path, bytes, nullptr);
-  if (!S_ISREG(old.st_mode) || path.starts_with("/dev/std") || path.starts_with("/dev/fd/"))
-    return write_as_stream(path, bytes);
+  if (!S_ISREG(old.st_mode) || is_open_stream(path)) return write_as_stream(path, bytes);
   if (::access(path.c_str(), W_OK) != 0) return errno;
   // No new file can take the place of one with hard links, another owner, a read-only folder or a mount of its own.
   const int error = old.st_nlink > 1 ? EPERM : write_and_rename(path, bytes, &old);
@@ -80,14 +86,32 @@ int write_safely(const std::string& path, std::string_view bytes) {
              : error;
 }
 
+int try_writing(std::filesystem::path target) {
+  if (struct stat old = {}; ::stat(target.c_str(), &old) == 0)
+    return S_ISDIR(old.st_mode) ? EISDIR : ::access(target.c_str(), W_OK) == 0 ? 0 : errno;
+  if (errno != ENOENT) return errno;
+  std::string temporary;
+  const int file = create_beside(target, temporary, 0600);
+  if (file < 0) return errno;
+  ::unlink(temporary.c_str());
+  return close_after(file, 0);
+}
+
+std::string reason_of(int error) {
+  return error == 0 ? "" : error == EISDIR ? "it is a folder" : std::generic_category().message(error);
+}
+
 }  // namespace
 
 const char* const path_separators = "/";
 
 std::string replace_file(const std::string& path, std::string_view bytes) {
-  const int error = write_safely(path, bytes);
-  return error == 0 ? "" : std::generic_category().message(error);
+  return reason_of(write_safely(path, bytes));
 }
+
+std::string try_replacing(const std::string& path) { return reason_of(try_writing(path)); }
+
+bool is_open_stream(const std::string& path) { return path.starts_with("/dev/std") || path.starts_with("/dev/fd/"); }
 
 int open_for_exclusive_append(const std::string& path) {
   const int file = ::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0666);

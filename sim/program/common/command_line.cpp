@@ -5,6 +5,7 @@
 #include <ostream>
 
 #include "sim/child/lock_command.hpp"
+#include "sim/input/input_log.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/help_formatter.hpp"
 #include "sim/input/problem.hpp"
@@ -127,6 +128,7 @@ void explain(const CLI::ParseError& error, const Commands& commands, const std::
 
 int run_command_line(const std::vector<std::string>& arguments, const CommandContext& context) {
   const Console& console = context.console;
+  const InputLog inputs;
   Commands commands(context);
 
   if (arguments.empty()) {

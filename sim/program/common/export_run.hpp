@@ -6,6 +6,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/report/file_kind.hpp"
 #include "sim/report/picture/occasion.hpp"
 #include "sim/scenario/run.hpp"
 
@@ -16,6 +17,7 @@ inline constexpr std::size_t export_format_count = 9;
 
 /// The format's name on the command line, which is also the enumerator's.
 std::string_view name_of(ExportFormat format);
+FileKind kind_of(ExportFormat format);
 std::optional<ExportFormat> format_named(std::string_view name);
 
 /// By the end of a file's name: .txt .jsonl .json (perfetto) .mmd .dot .svg .png .html .csv.

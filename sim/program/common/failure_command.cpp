@@ -7,9 +7,9 @@
 
 #include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/analysis/verdict.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
 #include "sim/program/common/scenario_files.hpp"
+#include "sim/report/output.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/summary.hpp"
 #include "sim/report/table.hpp"
@@ -21,6 +21,7 @@ namespace {
 
 struct FailureArguments {
   std::string command, path, check, out;
+  FileKind out_kind{};
   RunOptionTexts run;
   bool json = false;
 };
@@ -49,16 +50,11 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
   if (!arguments.check.empty() && !names_check_or_mechanism(arguments.check))
     complain(fmt::format("--check: expected a mechanism or one of the checks {}; found {}",
                          fmt::join(check_names(~CheckSet()), ", "), quote(arguments.check)));
-  if (!arguments.out.empty()) {
-    if (file && is_same_file(arguments.out, *file))
-      complain("--out: this would overwrite the scenario itself");
-    else if (const std::optional<std::string> problem = cannot_write(arguments.out))
-      complain(*problem);
-  }
   const std::optional<Json> source = file ? read_changed_values(*file, parsed.changes, console) : std::nullopt;
   if (!source) return bad_input;
   ReadResult read = read_scenario_json(*source, *file, directory_of(*file));
   if (!read.scenario) console.err << format_problems(*file, read.problems);
+  if (const auto problem = check_outputs({{"--out", arguments.out, arguments.out_kind}})) complain(*problem);
   if (!read.scenario || is_bad) return bad_input;
 
   Scenario& scenario = *read.scenario;
@@ -122,11 +118,12 @@ class RunCounterLine {
 
 }  // namespace
 
-Action on_chosen_failure(CLI::App& command, const CommandContext& context, const std::string& out_help,
-                         std::function<int(const ChosenFailure&)> work,
+Action on_chosen_failure(CLI::App& command, const CommandContext& context, FileKind out_kind,
+                         const std::string& out_help, std::function<int(const ChosenFailure&)> work,
                          std::function<int(const ChosenFailure&)> on_breach) {
   auto arguments = std::make_shared<FailureArguments>();
   arguments->command = command.get_name();
+  arguments->out_kind = out_kind;
   command.add_option("SCENARIO", arguments->path, "A scenario file, or a name from the catalogue")
       ->type_name("")
       ->required();

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/failure.hpp"
 #include "sim/program/common/commands.hpp"
+#include "sim/report/file_kind.hpp"
 #include "sim/scenario/variation.hpp"
 
 namespace lockstep {
@@ -18,8 +19,8 @@ struct ChosenFailure {
 
 /// Adds SCENARIO, --seed, --with, --check, --json and --out. The action calls `work` unless the input is bad or the
 /// run has no such failure. A run that only breaks an obligation goes to `on_breach`, without a `failure`.
-Action on_chosen_failure(CLI::App& command, const CommandContext& context, const std::string& out_help,
-                         std::function<int(const ChosenFailure&)> work,
+Action on_chosen_failure(CLI::App& command, const CommandContext& context, FileKind out_kind,
+                         const std::string& out_help, std::function<int(const ChosenFailure&)> work,
                          std::function<int(const ChosenFailure&)> on_breach = {});
 
 /// Counts its calls as runs on a terminal, and says whether the user has interrupted. The last copy clears the line.

@@ -54,7 +54,9 @@ std::string read_changes(const std::string& text, std::vector<Change>& changes) 
 ParsedRunOptions parse(const RunOptionTexts& texts) {
   ParsedRunOptions parsed;
   if (!texts.seed.empty()) {
-    parsed.options.seed = parse_whole_number(texts.seed);
+    std::string digits = texts.seed;
+    std::erase(digits, '_');  // as a sweep's CSV has it
+    parsed.options.seed = parse_whole_number(digits);
     if (!parsed.options.seed) {
       parsed.error = "--seed: expected a whole number from 0 to 18446744073709551615, found " + quote(texts.seed);
       return parsed;

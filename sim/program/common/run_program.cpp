@@ -14,6 +14,7 @@
 #include "sim/platform/system.hpp"
 #include "sim/program/common/command_line.hpp"
 #include "sim/program/common/exit_status.hpp"
+#include "sim/report/output.hpp"
 #include "sim/scenario/program_name.hpp"
 
 namespace {
@@ -22,6 +23,18 @@ namespace {
 volatile std::sig_atomic_t interrupt_requested = 0;
 
 extern "C" void note_interrupt(int) { interrupt_requested = 1; }
+
+volatile std::sig_atomic_t reader_has_left = 0;
+
+#ifdef SIGPIPE
+/// `| head` may end a command that only prints, but not one that still has files to write.
+extern "C" void note_closed_pipe(int signal) {
+  reader_has_left = 1;
+  if (lockstep::has_outputs()) return;
+  std::signal(signal, SIG_DFL);
+  std::raise(signal);
+}
+#endif
 
 /// Wherever that happens, in a coroutine too, where an exception could go nowhere.
 [[noreturn]] void end_without_memory() {
@@ -53,6 +66,9 @@ int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> command
                           decltype(CommandContext::draw_png) draw_png) {
   std::ios::sync_with_stdio(false);
   platform::on_interrupt(note_interrupt);
+#ifdef SIGPIPE
+  if (std::signal(SIGPIPE, note_closed_pipe) == SIG_IGN) std::signal(SIGPIPE, SIG_IGN);
+#endif
   std::set_new_handler(end_without_memory);
   const lockstep::Console console = lockstep::standard_console();
   int status = lockstep::defect;
@@ -72,7 +88,7 @@ int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> command
     std::cerr << "lockstep: internal error: " << error.what() << "\n";
   }
   std::cout.flush();
-  if (status != lockstep::interrupted && !std::cout) {
+  if (status != lockstep::interrupted && !std::cout && reader_has_left == 0) {
     std::cerr << "lockstep: cannot write to standard output\n";
     status = lockstep::bad_input;
   }

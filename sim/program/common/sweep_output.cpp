@@ -9,8 +9,8 @@
 
 #include "sim/input/file_names.hpp"
 #include "sim/program/common/export_run.hpp"
-#include "sim/program/common/output_file.hpp"
 #include "sim/input/problem.hpp"
+#include "sim/report/output.hpp"
 #include "sim/sweep/experiment/charts.hpp"
 #include "sim/sweep/report/experiment_page.hpp"
 #include "sim/report/progress.hpp"
@@ -22,14 +22,18 @@
 namespace lockstep {
 namespace {
 
-enum class Format : std::uint8_t { csv, jsonl, html, svg };
-
-std::optional<Format> format_of(std::string_view path) {
-  constexpr std::array<std::pair<std::string_view, Format>, 5> endings = {
-      {{".csv", Format::csv}, {".jsonl", Format::jsonl}, {".html", Format::html}, {".htm", Format::html}, {".svg", Format::svg}}};
+std::optional<FileKind> kind_by_extension(std::string_view path) {
+  constexpr std::array<std::pair<std::string_view, FileKind>, 5> endings = {
+      {{".csv", FileKind::sweep_csv}, {".jsonl", FileKind::sweep_json}, {".html", FileKind::html}, {".htm", FileKind::html}, {".svg", FileKind::svg}}};
   for (const auto& ending : endings)
     if (has_extension(path, ending.first)) return ending.second;
   return std::nullopt;
+}
+
+std::string chart_of(const SweepReport& report) {
+  const std::vector<experiment::Measure> measures =
+      report.plan.hit != any_check ? std::vector{experiment::measure_of_check(report.plan.hit)} : experiment::chosen_figures(report);
+  return chart::slide_svg(experiment::figure_of(report, measures).figure);
 }
 
 /// One violating run of each of the first points that have some, drawn.
@@ -77,27 +81,19 @@ std::shared_ptr<SweepOutput> add_sweep_output(CLI::App& command) {
   return output;
 }
 
-std::optional<std::string> wrong_with(const SweepOutput& output, const std::vector<std::string>& inputs) {
-  for (std::size_t i = 0; i < output.files.size(); ++i) {
-    const std::string& file = output.files[i];
-    if (!format_of(file))
+std::optional<std::string> wrong_with(const SweepOutput& output, const std::string& journal) {
+  std::vector<Output> outputs = {{"--junit", output.junit, FileKind::junit},
+                                 {"--runs-csv", output.runs_csv, FileKind::sweep_csv},
+                                 {"--acquires-csv", output.acquires_csv, FileKind::sweep_csv}};
+  for (const std::string& file : output.files) {
+    if (!kind_by_extension(file))
       return fmt::format("--out: expected a file that ends in .svg, .csv, .jsonl or .html, found {}", quote_path(file));
-    for (const std::string& input : inputs)
-      if (is_same_file(file, input)) return "--out would overwrite " + quote_path(input);
-    for (std::size_t j = 0; j < i; ++j)
-      if (is_same_file(file, output.files[j])) return "--out names " + quote_path(file) + " twice";
-    if (std::optional<std::string> wrong = cannot_write(file)) return "--out: " + *wrong;
+    outputs.push_back({"--out", file, *kind_by_extension(file)});
   }
-  std::vector<std::string> taken = inputs;
-  taken.insert(taken.end(), output.files.begin(), output.files.end());
-  for (const auto& [flag, file] : {std::pair("--junit", output.junit), {"--runs-csv", output.runs_csv}, {"--acquires-csv", output.acquires_csv}}) {
-    if (file.empty()) continue;
-    for (const std::string& other : taken)
-      if (is_same_file(file, other)) return fmt::format("{} would overwrite {}", flag, quote_path(other));
-    if (std::optional<std::string> wrong = cannot_write(file)) return fmt::format("{}: {}", flag, *wrong);
-    taken.push_back(file);
-  }
-  return std::nullopt;
+  for (const Output& one : outputs)
+    if (!journal.empty() && !one.path.empty() && is_same_file(one.path, journal))
+      return fmt::format("{} would overwrite the journal {}", one.option, quote_path(journal));
+  return check_outputs(outputs);
 }
 
 static std::optional<std::string> write_rows(const std::string& file, CsvRows rows, const SweepReport& report, bool shows_progress,
@@ -107,7 +103,7 @@ static std::optional<std::string> write_rows(const std::string& file, CsvRows ro
   for (const PointFigures& point : report.figures) runs += static_cast<std::size_t>(point.runs);
   Progress progress(console.err, shows_progress, runs, "runs for " + plain(file));
   const RowsCsv csv = rows_csv(report, rows, default_jobs(), {.progress = [&progress](std::size_t done) { progress.show(done); }});
-  return csv.error.empty() ? write_file(file, csv.text) : "cannot write " + quote_path(file) + ": " + csv.error;
+  return csv.error.empty() ? write_output(file, FileKind::sweep_csv, csv.text) : "cannot write " + quote_path(file) + ": " + csv.error;
 }
 
 std::optional<std::string> publish(const SweepOutput& output, const SweepReport& report, const Console& console) {
@@ -118,32 +114,23 @@ std::optional<std::string> publish(const SweepOutput& output, const SweepReport&
                                                 : sweep_page(console, report));
   }
   console.out.flush();
-  std::optional<std::vector<RunPicture>> pictures;
+  // One file that fails must not cost the others.
+  std::optional<std::string> problems;
+  const auto note = [&problems](const std::optional<std::string>& problem) {
+    if (problem) problems = problems ? *problems + '\n' + *problem : *problem;
+  };
   for (const std::string& file : output.files) {
-    std::string content;
-    switch (*format_of(file)) {
-      case Format::csv:
-        content = sweep_csv(report);
-        break;
-      case Format::jsonl:
-        content = sweep_jsonl(report);
-        break;
-      case Format::svg: {
-        const std::vector<experiment::Measure> measures =
-            report.plan.hit != any_check ? std::vector{experiment::measure_of_check(report.plan.hit)} : experiment::chosen_figures(report);
-        content = chart::slide_svg(experiment::figure_of(report, measures).figure);
-        break;
-      }
-      case Format::html:
-        if (!pictures) pictures = pictures_of(report);
-        content = sweep_html(report, *pictures);
-        break;
-    }
-    if (std::optional<std::string> wrong = write_file(file, content)) return wrong;
+    const FileKind kind = *kind_by_extension(file);
+    note(write_output(file, kind,
+                      kind == FileKind::sweep_csv    ? sweep_csv(report)
+                      : kind == FileKind::sweep_json ? sweep_jsonl(report)
+                      : kind == FileKind::svg        ? chart_of(report)
+                                                     : sweep_html(report, pictures_of(report))));
   }
   const bool shows_progress = console.err_is_terminal && !output.quiet;
-  if (auto wrong = write_rows(output.runs_csv, CsvRows::runs, report, shows_progress, console)) return wrong;
-  return write_rows(output.acquires_csv, CsvRows::acquires, report, shows_progress, console);
+  note(write_rows(output.runs_csv, CsvRows::runs, report, shows_progress, console));
+  note(write_rows(output.acquires_csv, CsvRows::acquires, report, shows_progress, console));
+  return problems;
 }
 
 ExitStatus status_of(const SweepReport& report) {

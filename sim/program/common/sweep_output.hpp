@@ -24,8 +24,8 @@ struct SweepOutput {
 /// Adds --out, --runs-csv, --acquires-csv, --json, --quiet, --details, --junit and --strict to a command.
 std::shared_ptr<SweepOutput> add_sweep_output(CLI::App& command);
 
-/// What is wrong with the files' names, before any work is done; nothing: all is well. None may be one of `inputs`.
-std::optional<std::string> wrong_with(const SweepOutput& output, const std::vector<std::string>& inputs);
+/// What is wrong with the files, before any work is done; nothing: all is well. `journal`, which may not exist yet, is the sweep's.
+std::optional<std::string> wrong_with(const SweepOutput& output, const std::string& journal);
 
 /// Prints and writes the report. Returns what went wrong, or nothing.
 std::optional<std::string> publish(const SweepOutput& output, const SweepReport& report, const Console& console);

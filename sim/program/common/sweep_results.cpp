@@ -6,7 +6,7 @@
 #include <ostream>
 
 #include "sim/analysis/caveats.hpp"
-#include "sim/program/common/output_file.hpp"
+#include "sim/report/output.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/scenario/format/reader.hpp"
@@ -104,7 +104,8 @@ std::string SweepResults::findings() const {
 
 ExitStatus SweepResults::finish(const Console& console) const {
   if (!output_.junit.empty())
-    if (const std::optional<std::string> wrong = write_file(output_.junit, junit::xml_of("lockstep", suites_))) {
+    if (const std::optional<std::string> wrong =
+            write_output(output_.junit, FileKind::junit, junit::xml_of("lockstep", suites_))) {
       console.err << "lockstep: " << *wrong << "\n";
       return bad_input;
     }

@@ -4,11 +4,13 @@
 #include "sim/program/common/run_program.hpp"
 #include "sim/program/main/hand_over.hpp"
 #include "sim/program/run.hpp"
+#include "sim/scenario/program_name.hpp"
 
 int main(int argc, char** argv) {
   using namespace lockstep;
   const AddCommand run = [](CLI::App& app, const CommandContext& context) { return add_run_with(app, context, nullptr); };
   const AddCommand check = [](CLI::App& app, const CommandContext& context) { return add_check_with(app, context, nullptr, nullptr); };
+  set_program(LOCKSTEP_SCRIPT, LOCKSTEP_SCRIPT);  // which has every command
   const int status = run_program(argc, argv, {run, check, add_list, add_schema}, nullptr);
   return status == needs_sweeps ? hand_over(LOCKSTEP_SCRIPT, "--needs=sweeps", argc, argv) : status;
 }

@@ -13,7 +13,7 @@ std::string export_csv(const ExportInput& input) {
       "at_ns,kind,process,process_id,peer,peer_id,operation,outcome,clock,resource,resource_id,message,acquisition,"
       "token,value,extra\r\n";
   for (const Fact& fact : trace.facts()) {
-    const auto name = [&](auto id) { return id ? markup::csv_field(trace.name_of(id)) : std::string(); };
+    const auto name = [&](auto id) { return id ? markup::csv_name(trace.name_of(id)) : std::string(); };
     out += fmt::format("{},{},{},{},{},{},{},{},{},{},{},{},{},{:016x},{},{}\r\n", fact.at.ns(), name_of(fact.kind),
                        name(fact.process), fact.process.value, name(fact.peer), fact.peer.value,
                        markup::csv_field(name_of(fact.operation)), name_of(fact.outcome),

@@ -41,6 +41,13 @@ inline std::string csv_field(std::string_view text) {
   return quoted + '"';
 }
 
+/// A name that a spreadsheet would compute gets the apostrophe that marks text.
+inline std::string csv_name(std::string_view name) {
+  const std::size_t first = name.find_first_not_of(" \t\r\n");
+  const bool is_formula = first != std::string_view::npos && name.find_first_of("=+-@") == first;
+  return csv_field((is_formula ? "'" : "") + std::string(name));
+}
+
 /// A self-contained page up to its content. The rules in `style` follow the common ones, and so override them.
 inline std::string html_head(std::string_view title, std::string_view style) {
   return R"(<!DOCTYPE html>

@@ -6,6 +6,7 @@
 #include "sim/report/exports/markup.hpp"
 #include "sim/report/picture/sheet_svg.hpp"
 #include "sim/report/picture/still.hpp"
+#include "sim/scenario/format/outside_files.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/report/telling/narration.hpp"
@@ -115,6 +116,7 @@ std::string page_html(const Recording& recording, Occasion occasion) {
     out += fmt::format("<tr><td>{}</td><td>{}</td></tr>\n", xml_text(setting.name), xml_text(setting.text));
   Json for_students = to_json(scenario);
   for_students.erase("answer");
+  name_outside_files(for_students, scenario.file);
   out += fmt::format(
       "</table>\n</details>\n<details><summary>The scenario file</summary>\n<pre><code>{}</code></pre>\n</details>\n",
       markup::xml_escaped(file_text(for_students)));

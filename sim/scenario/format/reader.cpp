@@ -9,6 +9,7 @@
 #include <system_error>
 
 #include "sim/child/lock_command.hpp"
+#include "sim/input/input_log.hpp"
 #include "sim/platform/files.hpp"
 #include "sim/scenario/format/choice_streams.hpp"
 #include "sim/scenario/format/experiment_keys.hpp"
@@ -213,6 +214,7 @@ FileText text_of_file(const std::string& path) {
       return refused(at_most(limits::scenario_bytes), std::to_string(size) + " bytes");
     }
   }
+  note_input(path);
   errno = 0;
   std::FILE* input = std::fopen(path.c_str(), "rb");
   if (input == nullptr)
@@ -262,15 +264,20 @@ ReadResult read_scenario_file(const std::string& path) {
   return read_scenario_text(file.text, path, directory_of(path));
 }
 
-ReadValues read_values_of_file(const std::string& path) {
+ReadValues read_written_values(const std::string& path) {
   const FileText file = text_of_file(path);
   if (!file.problems.empty()) return {std::nullopt, file.problems};
   Problems problems;
   std::optional<Json> json = parse_json(file.text, problems);
-  if (json) use_lock_command(*json);
-  if (json) embed_lua_files(*json, directory_of(path));
   if (problems.empty() && json) return {std::move(json), {}};
   return {std::nullopt, problems.take()};
+}
+
+ReadValues read_values_of_file(const std::string& path) {
+  ReadValues values = read_written_values(path);
+  if (values.json) use_lock_command(*values.json);
+  if (values.json) embed_lua_files(*values.json, directory_of(path));
+  return values;
 }
 
 ReadResult read_scenario_text(std::string_view text, std::string file, std::string base_directory) {

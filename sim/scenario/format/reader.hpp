@@ -31,6 +31,8 @@ struct ReadValues {
   std::vector<Problem> problems;
 };
 ReadValues read_values_of_file(const std::string& path);
+/// Exactly as the file has them: with the names of its Lua files, and with its own lock.
+ReadValues read_written_values(const std::string& path);
 
 /// `file` names the text in messages and gives the scenario its name; files of measured values are looked for in
 /// `base_directory` (empty: the working directory).

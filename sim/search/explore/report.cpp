@@ -16,6 +16,7 @@
 #include "sim/kernel/phrases.hpp"
 #include "sim/report/breach_lines.hpp"
 #include "sim/report/junit_writer.hpp"
+#include "sim/report/seed_text.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/scenario/format/settings.hpp"
@@ -49,7 +50,7 @@ Json changes_of(const Scenario& found, const Scenario& scenario) {
   if (found.network != scenario.network) changes["network"] = json.at("network");
   if (found.nodes != scenario.nodes) changes["nodes"] = json.at("nodes");
   if (found.algorithm != scenario.algorithm) changes["algorithm"] = json.at("algorithm");
-  if (found.seed != scenario.seed) changes["seed"] = found.seed;
+  if (found.seed != scenario.seed) changes["seed"] = seed_json(found.seed);
   if (found.bounds != scenario.bounds) changes["bounds"] = json.value("bounds", Json::object());
   return changes;
 }

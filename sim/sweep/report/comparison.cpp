@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "sim/report/seed_text.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/input/units.hpp"
@@ -288,7 +289,7 @@ std::string comparison_json(const Comparison& comparison) {
   };
   const Json line = {{"answer", answer_of(comparison)},
                      {"sides", sides},
-                     {"seed", comparison.seed},
+                     {"seed", seed_json(comparison.seed)},
                      {"pairs", comparison.pairs},
                      {"confidence", comparison.confidence},
                      {"checks", checks},

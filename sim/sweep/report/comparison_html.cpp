@@ -1,6 +1,7 @@
 // The page of a comparison for a browser.
 #include <fmt/format.h>
 
+#include "sim/report/local_paths.hpp"
 #include "sim/sweep/engine/chart_text.hpp"
 #include "sim/sweep/report/chart.hpp"
 #include "sim/sweep/report/comparison.hpp"
@@ -41,7 +42,7 @@ std::string comparison_html(const Comparison& comparison) {
   for (const std::string& example : examples_of(comparison)) examples += escaped(example) + "\n";
   if (!examples.empty())
     html += fmt::format("<section>\n<h2>Runs with a violation on one side only</h2>\n<pre>{}</pre>\n</section>\n", examples);
-  return html + html_closing();
+  return without_local_paths(html + html_closing(), {comparison.sides[0].file, comparison.sides[1].file});
 }
 
 }  // namespace lockstep

@@ -5,6 +5,7 @@
 
 #include "sim/report/caveat_lines.hpp"
 #include "sim/report/chart_scale.hpp"
+#include "sim/report/seed_text.hpp"
 #include "sim/sweep/experiment/caveats.hpp"
 #include "sim/sweep/experiment/results.hpp"
 #include "sim/report/exports/markup.hpp"
@@ -97,7 +98,7 @@ std::string sweep_csv(const SweepReport& report) {
               fmt::format(",{},{},", interval_name(report.plan), number(report.plan.confidence)) +
               csv_estimate(figures.per_acquisition) + "," + csv_estimate(figures.per_hour) + back + ",";
       if (!figures.examples.empty())
-        text += fmt::format("{}", replication_seed(report.points[i].scenario.seed, figures.examples.front()));
+        text += seed_cell(replication_seed(report.points[i].scenario.seed, figures.examples.front()));
       text += fmt::format(",{},,,", to_hex(point.digest));
       text += report.plan.is_experiment() ? fmt::format(",{}", experiment::why_not_exercised(report, i, check).empty()) : "";
       text += pooled_cells(std::nullopt);
@@ -133,7 +134,7 @@ std::string sweep_jsonl(const SweepReport& report) {
       Json examples = Json::array();
       for (const std::uint64_t replication : figures.examples)
         examples.push_back({{"replication", replication},
-                            {"seed", replication_seed(at.scenario.seed, replication)},
+                            {"seed", std::to_string(replication_seed(at.scenario.seed, replication))},
                             {"command", replay_command(report.plan, at, replication)}});
       checks[hit_name(check)] = {{"runs", figures.runs},
                                  {"violations", figures.violations},
@@ -169,7 +170,7 @@ std::string sweep_jsonl(const SweepReport& report) {
                  {"file", report.plan.file},
                  {"point", i + 1},
                  {"values", values},
-                 {"seed", at.scenario.seed},
+                 {"seed", seed_json(at.scenario.seed)},
                  {"runs", point.runs},
                  {"finished", name_of(point.finished)}};
     if (report.plan.rules.claim)

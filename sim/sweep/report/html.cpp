@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "sim/report/local_paths.hpp"
+#include "sim/scenario/format/outside_files.hpp"
 #include "sim/sweep/engine/chart_text.hpp"
 #include "sim/sweep/experiment/measures.hpp"
 #include "sim/sweep/report/chart.hpp"
@@ -79,9 +81,10 @@ class SweepHtml {
     Json shown = plan.scenario;
     if (plan.is_experiment()) shown["experiment"] = plan.experiment;
     if (shown.is_object()) shown.erase("answer");  // the page may be for students
+    name_outside_files(shown, plan.file);
     const std::string text = shown.dump(2, ' ', false, Json::error_handler_t::replace);
     html_ += html_details("The scenario, " + plan.file, fmt::format("<pre>{}</pre>", escaped(text)));
-    return std::move(html_) + html_closing();
+    return without_local_paths(std::move(html_) + html_closing(), {plan.file});
   }
 
   Row values_of(std::size_t point) const {

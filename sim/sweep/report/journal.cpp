@@ -9,6 +9,7 @@
 #include <fstream>
 #include <sstream>
 
+#include "sim/input/input_log.hpp"
 #include "sim/kernel/random.hpp"
 #include "sim/platform/files.hpp"
 #include "sim/scenario/format/reader.hpp"
@@ -83,6 +84,14 @@ std::optional<JournalHead> head_from(const Json& json) {
   return head;
 }
 
+Json head_entry(const JournalHead& head) { return {{"journal", json_of(head)}}; }
+Json plan_entry(const Json& plan, const std::vector<std::string>& point_keys) { return {{"plan", plan}, {"points", point_keys}}; }
+Json batch_entry(const std::string& point_key, const Batch& batch) {
+  Json entry = {{"point", point_key}};
+  entry.update(json_of(batch));
+  return entry;
+}
+
 std::string why() { return std::strerror(errno); }
 
 }  // namespace
@@ -147,6 +156,7 @@ ReadJournal read_journal(const std::string& path) {
     return {std::nullopt, "cannot read the journal " + quote_path(path) + ": " + why()};
   }
   if (!S_ISREG(status.st_mode)) return {std::nullopt, "the journal " + quote_path(path) + " is not a regular file"};
+  note_input(path);
   std::ifstream file(path, std::ios::binary);
   std::ostringstream buffer;
   buffer << file.rdbuf();
@@ -243,17 +253,20 @@ std::optional<std::string> JournalWriter::append(const Json& entry) {
   return std::nullopt;
 }
 
-std::optional<std::string> JournalWriter::write_head(const JournalHead& head) {
-  return append({{"journal", json_of(head)}});
-}
+std::optional<std::string> JournalWriter::write_head(const JournalHead& head) { return append(head_entry(head)); }
 std::optional<std::string> JournalWriter::write_plan(const Json& plan) { return append({{"plan", plan}}); }
 std::optional<std::string> JournalWriter::write_plan(const Json& plan, const std::vector<std::string>& point_keys) {
-  return append({{"plan", plan}, {"points", point_keys}});
+  return append(plan_entry(plan, point_keys));
 }
 std::optional<std::string> JournalWriter::write_batch(const std::string& point_key, const Batch& batch) {
-  Json entry = {{"point", point_key}};
-  entry.update(json_of(batch));
-  return append(entry);
+  return append(batch_entry(point_key, batch));
+}
+
+std::string journal_text(const JournalContent& content) {
+  std::string text = line_of(head_entry(content.head)) + line_of(plan_entry(*content.plan, content.point_keys));
+  for (const auto& [key, batches] : content.batches)
+    for (const Batch& batch : batches) text += line_of(batch_entry(key, batch));
+  return text;
 }
 
 }  // namespace lockstep

@@ -55,6 +55,9 @@ struct ReadJournal {
 /// Reads and checks a whole journal. A file that is not there or empty is no error: content without lines.
 ReadJournal read_journal(const std::string& path);
 
+/// The whole file. Needs: it has a plan.
+std::string journal_text(const JournalContent& content);
+
 /// Why a journal with the head `found` cannot serve a sweep that wants `wanted`; empty when it can.
 std::string foreign_because(const JournalHead& found, const JournalHead& wanted);
 

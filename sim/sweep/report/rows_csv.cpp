@@ -8,11 +8,14 @@
 #include "sim/analysis/metrics.hpp"
 #include "sim/report/chart_scale.hpp"
 #include "sim/report/exports/markup.hpp"
+#include "sim/report/seed_text.hpp"
 #include "sim/scenario/value_list.hpp"
 #include "sim/sweep/engine/measured_run.hpp"
 
 namespace lockstep {
 namespace {
+
+using markup::csv_name;
 
 /// Some runs of one point, few enough for their rows to wait in memory.
 struct RowTask {
@@ -41,7 +44,7 @@ std::vector<NumberQuestion> columns_of_runs(const SweepPoint& point) {
 }
 
 std::string cells_of_run(const MeasuredRun& one, const std::vector<NumberQuestion>& columns) {
-  std::string text = fmt::format("{},{}", one.run.seed, one.costs->waiting_at_end);
+  std::string text = fmt::format("{},{}", seed_cell(one.run.seed), one.costs->waiting_at_end);
   for (std::size_t i = 0; i < columns.size(); ++i) {
     const std::optional<std::int64_t>& value = one.found[i].value;
     const double unit = units_per_one(columns[i].unit);
@@ -86,11 +89,6 @@ RowText rows_of(const SweepReport& report, const RowTask& task, CsvRows rows,
 }
 
 }  // namespace
-
-std::string csv_name(const std::string& name) {
-  const std::size_t first = name.find_first_not_of(" \t\r\n");
-  return markup::csv_field(first != std::string::npos && name.find_first_of("=+-@") == first ? "'" + name : name);
-}
 
 std::string csv_point_titles(const SweepReport& report) {
   std::string text = report.plan.is_experiment() ? "scenario,point,variant" : "scenario,point";

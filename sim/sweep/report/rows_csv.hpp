@@ -12,8 +12,6 @@ namespace lockstep {
 enum class CsvRows : std::uint8_t { runs, acquires };
 inline constexpr std::uint64_t csv_rows_max = 5'000'000;
 
-/// A name that a spreadsheet would compute gets the apostrophe that marks text.
-std::string csv_name(const std::string& name);
 /// The columns that say which point a row is about, and their titles. Neither has a comma at an end.
 std::string csv_point_titles(const SweepReport& report);
 std::string csv_point(const SweepReport& report, std::size_t point);
