@@ -32,7 +32,7 @@ std::int64_t holders_max(const History& history) {
   std::vector<std::vector<const Holding*>> open(history.resource_count() + 1);
   std::size_t most = 0;
   for (const Holding& holding : history.critical_sections()) {
-    if (holding.end <= holding.begin) continue;
+    if (holding.is_void) continue;
     std::vector<const Holding*>& inside = open[holding.resource.value];
     inside.erase(std::remove_if(inside.begin(), inside.end(),
                                 [&](const Holding* other) {

@@ -26,7 +26,10 @@ class History::Reader {
     for (const Fact& fact : trace_.facts()) read(fact, index++);
     sort_crashes();
     for (Acquisition& acquisition : history_.acquisitions_) finish(acquisition);
-    for (Holding& belief : history_.beliefs_) belief.end = of(belief).belief_ended.at;
+    for (Holding& belief : history_.beliefs_) {
+      belief.end = of(belief).belief_ended.at;
+      belief.is_void = belief.end == belief.begin && of(belief).why_ended == BeliefEnd::abandoned;
+    }
     for (Holding& lease : history_.leases_) cut(lease);
     if (!history_.critical_sections_.empty()) merge_critical_sections();
   }
@@ -255,6 +258,7 @@ class History::Reader {
     const Acquisition& acquisition = of(lease);
     const Moment last =
         std::min({acquisition.release_started, acquisition.released, acquisition.crashed, history_.end()});
+    lease.is_void = lease.end <= lease.begin || last.fact < lease.fact;
     lease.end = std::max(lease.begin, std::min(lease.end, last.at));
   }
 
@@ -304,7 +308,8 @@ const Acquisition* History::find(AcquisitionId id) const {
 bool History::lease_is_in_force(const Acquisition& acquisition, TrueTime at) const {
   if (!acquisition.granted) return false;
   for (std::uint32_t i = acquisition.last_lease; i != no_index; i = leases_[i].previous)
-    if (leases_[i].begin <= at && at < leases_[i].end) return true;
+    if (const Holding& lease = leases_[i]; !lease.is_void && (at == lease.begin || (lease.begin < at && at < lease.end)))
+      return true;
   return false;
 }
 

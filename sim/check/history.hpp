@@ -13,7 +13,8 @@
 //
 //   granted at 0 s until 10 s, extended at 12 s until 22 s:   [0 s, 10 s) and [12 s, 22 s), not [0 s, 22 s)
 //
-// Intervals are half-open: one that ends at the instant at which another begins does not overlap it.
+// Intervals are half-open: one that ends at the instant at which another begins does not overlap it. One without length
+// still has the instant of its grant, so a client that does no work overlaps whoever has the lock then.
 #pragma once
 
 #include <cstddef>
@@ -97,6 +98,9 @@ struct Holding {
   std::uint32_t acquisition;  ///< index into History::acquisitions()
   std::uint32_t previous;     ///< the lease before this one of the same acquisition; no_index: none
   std::size_t fact;           ///< the fact that began it
+  /// Not even its first instant counts: a lease that was over when it came, or a critical section that its client left
+  /// at once for that reason.
+  bool is_void = false;
 };
 
 inline constexpr std::uint32_t no_index = UINT32_MAX;

@@ -18,10 +18,11 @@ void check_lease_overlap(const Trace& trace, const History& history, std::vector
          .clients = {earlier.client, later.client},
          .resource = later.resource,
          .fact = later.fact});
-    append_text(violations.back(), "{} and {} both held a lease on {}{} that was valid on the owner's own clock, from {} for {}.",
+    append_text(violations.back(), "{} and {} both held a lease on {}{} that was valid on the owner's own clock, ",
                 trace.name_of(earlier.client), trace.name_of(later.client), quoted(trace, later.resource),
-                words_of_permits(history.acquisitions()[earlier.acquisition], history.acquisitions()[later.acquisition]),
-                later.begin, std::min(lasted, std::min(earlier.end, later.end) - later.begin));
+                words_of_permits(history.acquisitions()[earlier.acquisition], history.acquisitions()[later.acquisition]));
+    append_span(violations.back(), later.begin, std::min({end, earlier.end, later.end}) - later.begin);
+    violations.back().text += '.';
   });
 }
 

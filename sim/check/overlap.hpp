@@ -30,7 +30,7 @@ void for_each_overlap(const History& history, std::span<const Holding> holdings,
   };
   for (std::uint32_t i = 0; i < holdings.size(); ++i) {
     const Holding& later = holdings[i];
-    if (later.end <= later.begin) continue;
+    if (later.is_void) continue;
     const Holding* strictest = nullptr;  // of equal ones the oldest
     std::int64_t others_max = acquisition_of(later).others_max;
     ends.clear();

@@ -31,4 +31,10 @@ void append_text(Violation& violation, std::string_view pattern, const Values&..
   violation.text += pattern;
 }
 
+/// "from 2.000 s for 4.9 s", or "at 2.000 s" if it has no length.
+inline void append_span(Violation& violation, TrueTime at, Duration length) {
+  if (length == Duration(0)) return append_text(violation, "at {}", at);
+  append_text(violation, "from {} for {}", at, length);
+}
+
 }  // namespace lockstep

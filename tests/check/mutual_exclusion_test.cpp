@@ -117,5 +117,41 @@ TEST_CASE("a belief that outlasts several others makes one violation with each",
   CHECK(story.verdict().size() == 3);
 }
 
+TEST_CASE("a holder that does no work overlaps whoever is inside at its grant", "[check][mutual_exclusion]") {
+  TwoInside story;
+  story.granted(story.alice, 0s, 10s);
+  story.release(story.granted(story.bob, 2s, 12s));
+  const auto violations = story.verdict();
+  REQUIRE(violations.size() == 1);
+  CHECK(violations[0].text ==
+        "alice and bob were both in the critical section of \"file\" at 2.000 s; "
+        "neither lease had expired on its owner's clock.");
+  CHECK(story.violations(Check::lease_overlap).size() == 1);
+}
+
+TEST_CASE("holders that do no work may follow each other within one instant", "[check][mutual_exclusion]") {
+  TwoInside story;
+  story.release(story.granted(story.alice, 2s, 10s));
+  story.release(story.granted(story.bob, 2s, 10s));
+  story.granted(story.alice, 2s, 10s);
+  CHECK(story.verdict().empty());
+  CHECK(story.violations(Check::lease_overlap).empty());
+}
+
+TEST_CASE("a grant that has expired is no lease, and no entry if its client leaves at once", "[check][mutual_exclusion]") {
+  TwoInside story;
+  story.granted(story.alice, 0s, 10s);
+  const AcquisitionId late = story.granted(story.bob, 2s, 1s);
+  SECTION("it notices") {
+    story.abandon(late);
+    CHECK(story.verdict().empty());
+  }
+  SECTION("it does not") {
+    story.release(late);
+    CHECK(story.verdict().size() == 1);
+  }
+  CHECK(story.violations(Check::lease_overlap).empty());
+}
+
 }  // namespace
 }  // namespace lockstep

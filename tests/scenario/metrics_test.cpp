@@ -287,3 +287,13 @@ TEST_CASE("times are written as times, and shares as shares", "[metrics]") {
   CHECK(words_of_metric(scenario, "acquisitions", 1'500) == "1500");
   CHECK(words_of_metric(scenario, "share.overlaps", 263'157'895) == "26.3 %");
 }
+
+TEST_CASE("a holder that does no work counts among the holders", "[metrics]") {
+  HistoryBuilder story;
+  const Resource file = story.resource("file");
+  story.hold(story.client("alice"), file);
+  story.release(story.at(2s).hold(story.client("bob"), file));
+  const Run run = run_of(story.at(5s));
+  CHECK(number(run, "holders_max") == 2);
+  CHECK(number(run, "overlaps") == 2);
+}
