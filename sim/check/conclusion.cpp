@@ -71,6 +71,8 @@ std::string detail_of(const Trace& trace, const Violation& violation, bool has_p
       return fmt::format("{} had no holder for {}, although a client wanted it", quoted(trace, violation.resource),
                          words_of(violation.lasted));
     case Check::deadlock:
+      if (violation.which == ViolationCase::no_permit)
+        return fmt::format("all permits of {} are held by clients that wait", quoted(trace, violation.resource));
       if (violation.clients.size() == 1) return fmt::format("{} waits for a lock that it holds itself", first);
       if (violation.clients.size() > 2) return all + " wait for each other's locks";
       return fmt::format("{0} waits for {1}'s lock, and {1} for {0}'s", first, last);

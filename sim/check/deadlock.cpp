@@ -6,6 +6,7 @@
 #include <boost/graph/adjacency_list.hpp>
 #include <boost/graph/strong_components.hpp>
 #include <set>
+#include <utility>
 
 #include "sim/check/words.hpp"
 #include "sim/check/violation_text.hpp"
@@ -36,10 +37,12 @@ class WaitForGraph {
         holds_(waits_.size()),
         holders_(trace.resource_count() + 1),
         seen_(waits_.size(), 0),
+        is_blocked_(waits_.size(), false),
         vertex_(waits_.size(), 0) {}
 
   void apply(LockFact lock_fact) {
     const Fact& fact = trace_.facts()[lock_fact.fact];
+    now_ = fact.at;
     if (lock_fact.acquisition == no_index) {
       crash(fact.process);
       return;
@@ -60,7 +63,9 @@ class WaitForGraph {
       return;
     }
     // Only a client that both waits and holds can close a circle, and only with the edge it has just got.
-    if (!waits.empty() && !holds.empty() && closes_a_circle(acquisition.client)) report(lock_fact.fact, index);
+    if (waits.empty() || holds.empty()) return;
+    find_blocked(acquisition.client);
+    if (closes_a_circle(acquisition.client)) report(lock_fact.fact, index);
   }
 
  private:
@@ -78,11 +83,52 @@ class WaitForGraph {
     for (const std::uint32_t hold : holds) leave(hold);
   }
 
+  /// Whether blocked clients hold all the permits. One whose lease is over is free again, and a wait that is granted
+  /// although they still hold them has shown that there were more.
+  bool lacks_permit(const Acquisition& wait) const {
+    const Indices& holders = holders_[wait.resource.value];
+    if (wait.others_max == 0 || std::ssize(holders) <= wait.others_max) return false;
+    const auto are_all_held_at = [&](TrueTime at) {
+      return std::count_if(holders.begin(), holders.end(), [&](std::uint32_t hold) {
+               return is_blocked_[client_of(hold).value] && history_.lease_is_in_force(acquisition_of(hold), at);
+             }) > wait.others_max;
+    };
+    return are_all_held_at(now_) && !(wait.granted && are_all_held_at(wait.granted.at));
+  }
+
+  /// Only to blocked clients: no circle leads through another.
   template <class Visit>
   void for_each_edge_from(ProcessId client, Visit visit) const {
-    for (const std::uint32_t wait : waits_[client.value])
+    for (const std::uint32_t wait : waits_[client.value]) {
+      const bool has_no_permit = lacks_permit(acquisition_of(wait));
       for (const std::uint32_t hold : holders_[acquisition_of(wait).resource.value])
-        if (client_of(hold) != client && !may_share(acquisition_of(wait), acquisition_of(hold))) visit(Edge{.wait = wait, .hold = hold});
+        if (is_blocked_[client_of(hold).value] &&
+            (may_share(acquisition_of(wait), acquisition_of(hold)) ? has_no_permit : client_of(hold) != client))
+          visit(Edge{.wait = wait, .hold = hold});
+    }
+  }
+
+  /// Takes all on whom `start` may depend for blocked, and then clears those who can go on, until none is left.
+  void find_blocked(ProcessId start) {
+    ++round_;
+    reached_.clear();
+    const auto reach = [this](ProcessId client) {
+      if (std::exchange(seen_[client.value], round_) == round_) return;
+      is_blocked_[client.value] = true;
+      reached_.push_back(client);
+    };
+    reach(start);
+    for (std::size_t i = 0; i < reached_.size(); ++i)
+      for (const std::uint32_t wait : waits_[reached_[i].value])
+        for (const std::uint32_t hold : holders_[acquisition_of(wait).resource.value]) reach(client_of(hold));
+    for (bool has_cleared = true; std::exchange(has_cleared, false);)
+      for (auto client = reached_.rbegin(); client != reached_.rend(); ++client) {
+        if (!is_blocked_[client->value]) continue;
+        bool has_edge = false;
+        for_each_edge_from(*client, [&has_edge](Edge) { has_edge = true; });
+        is_blocked_[client->value] = has_edge;
+        has_cleared = has_cleared || !has_edge;
+      }
   }
 
   /// Whether a way of edges leads from `start` back to it; reached_ then has all that it can reach.
@@ -166,6 +212,36 @@ class WaitForGraph {
                         .lasted = end.at - at,
                         .resource = acquisition_of(cause).resource,
                         .fact = fact};
+    const auto for_permit = std::find_if(edges.begin(), edges.end(), [this](Edge edge) {
+      return may_share(acquisition_of(edge.wait), acquisition_of(edge.hold));
+    });
+    if (for_permit == edges.end())
+      describe_circle(edges, held, violation);
+    else
+      describe_permits(edges, acquisition_of(for_permit->wait).resource, violation);
+    violations_.push_back(std::move(violation));
+  }
+
+  void describe_permits(const std::vector<Edge>& edges, Resource semaphore, Violation& violation) const {
+    std::set<ProcessId> all, waiters, holders;
+    for (const Edge& edge : edges) {
+      all.insert(client_of(edge.wait));
+      if (acquisition_of(edge.wait).resource != semaphore) continue;
+      waiters.insert(client_of(edge.wait));
+      holders.insert(client_of(edge.hold));
+    }
+    const auto names = [this](const std::set<ProcessId>& some) {
+      return names_of(trace_, std::vector(some.begin(), some.end()));
+    };
+    violation.which = ViolationCase::no_permit;
+    violation.resource = semaphore;
+    violation.clients.assign(all.begin(), all.end());
+    append_text(violation, "From {} for {} {} {} for a permit of {}, and only waiting clients can release one: {}.",
+                violation.at, violation.lasted, names(waiters), waiters.size() == 1 ? "waits" : "wait",
+                quoted(trace_, semaphore), names(holders));
+  }
+
+  void describe_circle(const std::vector<Edge>& edges, const Indices& held, Violation& violation) const {
     std::string chain;
     for (const Edge& edge : circle_in(edges)) {
       const ProcessId waiter = client_of(edge.wait);
@@ -179,8 +255,7 @@ class WaitForGraph {
       if (std::find(clients.begin(), clients.end(), client_of(hold)) == clients.end())
         violation.clients.push_back(client_of(hold));
     }
-    append_text(violation, "From {} for {} {}.", at, violation.lasted, chain);
-    violations_.push_back(std::move(violation));
+    append_text(violation, "From {} for {} {}.", violation.at, violation.lasted, chain);
   }
 
   const Trace& trace_;
@@ -190,9 +265,11 @@ class WaitForGraph {
   std::vector<Indices> holds_;       // by client
   std::vector<Indices> holders_;     // by lock
   std::vector<std::uint64_t> seen_;  // by client: the last round in which it was reached
+  std::vector<bool> is_blocked_;     // by client, of those that find_blocked() has reached
   std::vector<std::size_t> vertex_;  // by client, while a component is computed
   std::vector<ProcessId> reached_;
   std::uint64_t round_ = 0;
+  TrueTime now_;
   std::set<Indices> known_;
 };
 

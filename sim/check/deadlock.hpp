@@ -3,8 +3,11 @@
 // The wait-for graph has an edge from each client that waits for a lock to each client that believes it holds
 // that lock. The facts are replayed in order, and each deadlock is reported when it first forms. It stays the
 // same one for as long as the same clients hold the same acquisitions, so a client that is refused and asks
-// again does not make a new deadlock. A client that asks again for a lock that it has is a circle of one. Who waits for a
-// permit of a semaphore waits for nobody in particular, and has no edge. Neither has a try that backs off.
+// again does not make a new deadlock. A client that asks again for a lock that it has is a circle of one. A try that backs
+// off has no edge.
+//
+// Any holder of a semaphore can end a wait for a permit. So that wait has edges, to all holders and also to its own
+// client, only if every permit is held by a client that cannot go on either.
 #pragma once
 
 #include "sim/check/history.hpp"

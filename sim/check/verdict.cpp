@@ -34,7 +34,7 @@ constexpr std::array<Description, check_count> descriptions = {{
     {"token_order", "token out of order", "a later grant's fencing token is not larger than an earlier one"},
     {"stuck_lock", "lock unavailable", "a lock had no holder, yet could not be acquired for longer than the bound"},
     {"starvation", "starvation", "a client waited longer than the bound while others held the lock"},
-    {"deadlock", "deadlock", "clients wait for each other's locks in a cycle, or one waits for its own"},
+    {"deadlock", "deadlock", "clients wait for each other's locks or permits in a cycle, or one waits for its own"},
     {"ran_twice", "duplicate job", "two workers ran the same job, concurrently or in sequence"},
     {"never_ran", "missed job", "a job was due and was never completed"},
     {"raft_safety", "Raft safety violation", "two leaders in one term, or logs that diverge where Raft forbids it"},

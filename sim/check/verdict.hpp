@@ -56,6 +56,7 @@ enum class ViolationCase : std::uint8_t {
   sequential,     ///< ran_twice: the second run began after the first had ended
   unfinished,     ///< never_ran: a worker began it
   skipped,        ///< never_ran: an earlier job was still running under the same lock
+  no_permit,      ///< deadlock: one of the clients waits for a permit of a semaphore
 };
 
 /// One offending interval or write; never one per event.

@@ -652,6 +652,7 @@ class CauseOracle {
                   }) > 0;
          }},
         {"lock_order", [&] { return violation_.clients.size() > 1 && granted(); }},
+        {"permits_exhausted", [&] { return violation_.which == ViolationCase::no_permit; }},
         {"not_reentrant", [&] { return violation_.clients.size() == 1 && granted(); }},
         {"rerun_after_release", [&] { return has({K::job_ended}); }},
         {"job_skipped", [&] { return has({K::job_begun}); }},

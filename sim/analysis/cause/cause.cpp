@@ -43,6 +43,9 @@ class ViolationCause {
       case Check::starvation:
         return starvation();
       case Check::deadlock:
+        if (violation_.which == ViolationCase::no_permit)
+          return because(Mechanism::permits_exhausted,
+                         "no permit of {resource} was left at {at}, and {group} waited without releasing anything");
         if (who_ == whom_)
           return because(Mechanism::not_reentrant, "{who} tried to acquire {resource} at {at} while holding it");
         return because(

@@ -83,6 +83,8 @@ enum class Mechanism : std::uint8_t {
   non_atomic_token,
   // A real library.
   uncaught_exception,
+  // Progress, continued.
+  permits_exhausted,
   count
 };
 inline constexpr std::size_t mechanism_count = static_cast<std::size_t>(Mechanism::count);

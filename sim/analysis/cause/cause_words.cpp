@@ -71,6 +71,7 @@ std::string_view name_of(Mechanism mechanism) {
       "self_blocked",
       "non_atomic_token",
       "uncaught_exception",
+      "permits_exhausted",
   };
   static_assert(std::size(names) == mechanism_count);
   return names[static_cast<std::size_t>(mechanism)];

@@ -108,6 +108,8 @@ std::string_view general_reason(Mechanism mechanism, bool is_wait, bool is_token
       return "A client waited behind its own key";
     case lock_order:
       return "The clients acquired their locks in different orders";
+    case permits_exhausted:
+      return "Every permit was held by a client that was itself waiting";
     case not_reentrant:
       return "A client waited for a lock that it held itself";
     case rerun_after_release:

@@ -185,6 +185,11 @@ class StepContext {
         continue;
       for (const Hold* holder : run_.holders(wait.resource, {violation_.at, violation_.at})) {
         add_grant(holder);
+        if (wait.others_max > 0 && holder->others_max > 0) {
+          add(run_.trace.facts()[wait.asked_fact], "{who} began to wait for a permit of {resource} at {at}",
+              "waits for a permit of {resource}");
+          continue;
+        }
         add(run_.trace.facts()[wait.asked_fact], "{who} began to wait for {resource} at {at}, and {whom} held it",
             "waits for {resource}, which {whom} holds");
         found_.back().whom = holder->client;
