@@ -162,6 +162,17 @@ StoreUse store_use(const Trace& trace) {
   return use;
 }
 
+/// "alice's stale write undid no later holder's update"; empty without stale writes. Needs: no data was lost.
+std::string stale_writes_in(const Trace& trace, std::span<const Violation> violations) {
+  std::vector<ProcessId> writers;  // of each
+  for (const Violation& one : violations)
+    if (one.check == Check::stale_write) writers.push_back(one.clients.front());
+  if (writers.empty()) return "";
+  const std::string writes = writers.size() == 1 ? fmt::format("{}'s stale write", trace.name_of(writers.front()))
+                                                 : fmt::format("{} stale writes", writers.size());
+  return writes + " undid no later holder's update";
+}
+
 /// "alice abandoned its work"; empty when no holder did.
 std::string abandoned_work_in(const Trace& trace) {
   std::set<ProcessId> clients;
@@ -190,6 +201,10 @@ bool is_about_data(Check check) {
   return check == Check::stale_write || check == Check::lost_update || check == Check::oversold;
 }
 
+bool loses_data(const Violation& violation) {
+  return is_about_data(violation.check) && violation.which != ViolationCase::without_loss;
+}
+
 bool is_liveness(Check check) {
   return check == Check::stuck_lock || check == Check::starvation || check == Check::deadlock ||
          check == Check::never_ran;
@@ -197,9 +212,7 @@ bool is_liveness(Check check) {
 
 Harm harm_of(std::span<const Violation> violations) {
   if (violations.empty()) return Harm::none;
-  const bool data = std::any_of(violations.begin(), violations.end(),
-                                [](const Violation& violation) { return is_about_data(violation.check); });
-  return data ? Harm::data : Harm::blemish;
+  return std::any_of(violations.begin(), violations.end(), loses_data) ? Harm::data : Harm::blemish;
 }
 
 std::string conclusion_of(const Trace& trace, std::span<const Violation> violations) {
@@ -234,8 +247,11 @@ Conclusion conclusion_of(const Trace& trace, std::span<const Violation> violatio
     case Harm::blemish:
       break;
   }
+  const std::string stale = stale_writes_in(trace, violations);
   const auto worded = [&](bool is_brief) {
     const auto [term, detail] = what_happened(trace, violations, stuck_title, is_brief);
+    if (!stale.empty())
+      return fmt::format("{}, but no data was lost: {}{}.", term, stale, refused.empty() ? "" : ", and " + refused);
     if (!refused.empty()) return fmt::format("{}, but the data is intact: {}.", term, refused);
     return term + (detail.empty() ? "" : ": " + detail) + (use.any ? ". The data is intact." : ".");
   };

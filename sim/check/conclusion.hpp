@@ -15,11 +15,13 @@ namespace lockstep {
 enum class Harm : std::uint8_t {
   none,     ///< no check found anything
   blemish,  ///< something broke, and the protected data did not suffer
-  data      ///< an update was lost, a late write accepted, or a counter drawn below zero
+  data      ///< an update was lost or undone by a stale write, or a counter drawn below zero
 };
 
 /// Whether this check is about the protected data.
 bool is_about_data(Check check);
+/// Whether the data suffered by this violation. A stale write may leave it as some order of the holders would have.
+bool loses_data(const Violation& violation);
 /// Whether the check is about something that fails to happen.
 bool is_liveness(Check check);
 Harm harm_of(std::span<const Violation> violations);

@@ -1,8 +1,10 @@
 #include "sim/check/fencing.hpp"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 
+#include "sim/check/lost_update.hpp"
 #include "sim/check/words.hpp"
 #include "sim/trace/store_operations.hpp"
 #include "sim/check/violation_text.hpp"
@@ -85,6 +87,14 @@ class StaleWrites {
     return is_rejected;
   }
 
+  /// Whether the write replaced, unread, what another client had written since `own` began.
+  bool undoes_update(std::size_t write, const Acquisition& own) {
+    if (!overwrites_) overwrites_ = unread_overwrites(trace_, history_);
+    const auto found = std::partition_point(overwrites_->begin(), overwrites_->end(),
+                                            [write](const Overwrite& one) { return one.fact < write; });
+    return found != overwrites_->end() && found->fact == write && found->replaced_at >= own.counts_from;
+  }
+
   void judge(const Fact& write, std::size_t index, const Acquisition& own, bool is_released) {
     const Acquisition* newer = grants_[own.resource.value].by_other_than(own.client);
     if (newer == nullptr || newer->counts_from <= own.counts_from || may_share(own, *newer)) return;
@@ -95,7 +105,8 @@ class StaleWrites {
          .at = write.at,
          .clients = {own.client, newer->client},
          .resource = own.resource,
-         .fact = index});
+         .fact = index,
+         .which = undoes_update(index, own) ? ViolationCase::usual : ViolationCase::without_loss});
     append_text(violations_.back(), "The store accepted {}'s write of {} at {}, {} after {} had acquired {}; {} had {} it at {}.",
                 name, quoted(trace_, write.resource), write.at, write.at - newer->granted.at, trace_.name_of(newer->client),
                 quoted(trace_, own.resource), name, is_released ? "released" : "acquired",
@@ -109,6 +120,7 @@ class StaleWrites {
   FlatIndex<Resource> guards_;             // by store and register
   FlatIndex<const Acquisition*> latest_;  // by client and lock
   std::size_t next_ = 0;                   // of the beliefs
+  std::optional<std::vector<Overwrite>> overwrites_;  // found with the first stale write
 };
 
 struct TokenGrant {

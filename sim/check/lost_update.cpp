@@ -1,5 +1,7 @@
 #include "sim/check/lost_update.hpp"
 
+#include <optional>
+
 #include "sim/check/words.hpp"
 #include "sim/trace/store_operations.hpp"
 #include "sim/check/violation_text.hpp"
@@ -49,7 +51,8 @@ class Registers {
     if (fact.acquisition) by_acquisition_[{.first = number, .second = fact.acquisition.value}] = read;
   }
 
-  void write(const Fact& fact, std::size_t index, std::vector<Violation>& violations) {
+  /// Returns the write whose value it replaces, if that is another client's and was not read.
+  std::optional<Write> write(const Fact& fact, std::size_t index, std::vector<Violation>& violations) {
     LatestWrites& writes = register_of(fact);
     Read* of_client = by_client_.find({.first = writes.number, .second = fact.peer.value});
     Read* of_acquisition =
@@ -64,7 +67,10 @@ class Registers {
     ++writes.surviving;
     if (of_client) of_client->is_open = false;
     if (of_acquisition) of_acquisition->is_open = false;
+    const Write replaced = writes.latest;
     writes.add({.version = fact.extra, .client = fact.peer, .at = fact.at});
+    const bool is_unread = replaced.client && replaced.client != fact.peer && (!basis || basis->version < replaced.version);
+    return is_unread && is_plain(fact.operation) ? std::optional(replaced) : std::nullopt;
   }
 
   std::int64_t lost_updates() const { return lost_updates_; }
@@ -106,6 +112,21 @@ void check_lost_update(const Trace& trace, const History& history, std::vector<V
       registers.write(fact, index, violations);
     }
   }
+}
+
+std::vector<Overwrite> unread_overwrites(const Trace& trace, const History& history) {
+  Registers registers(trace);
+  std::vector<Violation> violations;
+  std::vector<Overwrite> found;
+  for (const std::size_t index : history.store_facts()) {
+    const Fact& fact = trace.facts()[index];
+    if (fact.kind == FactKind::store_read) {
+      registers.read(fact);
+    } else if (fact.operation != store::op::raise_fence) {
+      if (const std::optional<Write> replaced = registers.write(fact, index, violations)) found.push_back({index, replaced->at});
+    }
+  }
+  return found;
 }
 
 std::vector<std::int64_t> lost_updates_so_far(const Trace& trace) {

@@ -26,6 +26,14 @@ std::int64_t count_lost_updates(const Trace& trace);
 /// That count after each violation of this check, in their order.
 std::vector<std::int64_t> lost_updates_so_far(const Trace& trace);
 
+/// A write that replaced another client's value without having read it, whether or not it had read an older one.
+struct Overwrite {
+  std::size_t fact = 0;
+  TrueTime replaced_at;  ///< when that value had been written
+};
+/// In the order of the trace.
+std::vector<Overwrite> unread_overwrites(const Trace& trace, const History& history);
+
 /// Appends one violation per addition or decrement that left a counter below zero.
 void check_oversold(const Trace& trace, const History& history, std::vector<Violation>& violations);
 

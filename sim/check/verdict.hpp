@@ -57,6 +57,7 @@ enum class ViolationCase : std::uint8_t {
   unfinished,     ///< never_ran: a worker began it
   skipped,        ///< never_ran: an earlier job was still running under the same lock
   no_permit,      ///< deadlock: one of the clients waits for a permit of a semaphore
+  without_loss,   ///< stale_write: it undid no update of a later holder
 };
 
 /// One offending interval or write; never one per event.

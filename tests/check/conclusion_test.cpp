@@ -43,6 +43,29 @@ TEST_CASE("data that suffered come before everything else", "[check][conclusion]
   CHECK(story.conclusion() == "Data corrupted: 1 stale write.");
 }
 
+TEST_CASE("a stale write corrupts the data only if it undoes an update", "[check][conclusion]") {
+  Inside story;
+  std::string expected =
+      "Mutual exclusion violated, but no data was lost: alice's stale write undid no later holder's update.";
+  SECTION("the later holder writes last") {
+    story.at(3s).write(story.disk, story.alice, story.data, 1, story.a);
+    story.at(4s).write(story.disk, story.bob, story.data, 2, story.b);
+  }
+  SECTION("it builds on the later holder's value") {
+    story.at(3s).write(story.disk, story.bob, story.data, 1, story.b);
+    story.at(4s).read(story.disk, story.alice, story.data, 1, story.a);
+    story.at(5s).write(story.disk, story.alice, story.data, 2, story.a);
+  }
+  SECTION("the later holder had read before it") {
+    story.at(3s).read(story.disk, story.bob, story.data, 0, story.b);
+    story.at(4s).write(story.disk, story.alice, story.data, 1, story.a);
+    story.at(5s).write(story.disk, story.bob, story.data, 2, story.b);
+    expected = "Data corrupted: 1 lost update and 1 stale write.";
+  }
+  CHECK(story.conclusion() == expected);
+  CHECK(story.violations(Check::stale_write).size() == 1);
+}
+
 TEST_CASE("a story without a store says nothing of data", "[check][conclusion]") {
   Inside story;
   CHECK(story.conclusion() == "Mutual exclusion violated: alice and bob were in the critical section at once.");

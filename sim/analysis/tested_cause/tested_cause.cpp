@@ -17,7 +17,7 @@ bool has_process(const FaultOccurrence& fault, ProcessId process) {
   return std::count(fault.processes.begin(), fault.processes.end(), process) > 0;
 }
 
-/// The first write that corrupted data under an acquisition of the violation.
+/// The first stale write or lost update under an acquisition of the violation.
 void add_harmful_write(const Run& run, const CauseIndex& index, const Violation& violation, Cause& cause) {
   if (is_liveness(violation.check)) return;
   for (const Violation& harm : run.violations) {

@@ -33,7 +33,7 @@ void count(CheckTally& check, std::uint64_t violations, std::uint64_t acquisitio
 std::uint64_t times_data_suffered(const Run& run) {
   std::map<std::size_t, ProcessId> writers;  // by the fact of the write
   for (const Violation& violation : run.violations)
-    if (is_about_data(violation.check)) writers.emplace(violation.fact, violation.clients.front());
+    if (loses_data(violation)) writers.emplace(violation.fact, violation.clients.front());
   const std::span<const std::size_t> job_facts = run.history.job_facts();
   if (job_facts.empty()) return writers.size();
   std::map<ProcessId, std::int64_t> at_work;
