@@ -8,6 +8,7 @@
 #include <set>
 #include <tuple>
 
+#include "sim/check/fencing.hpp"
 #include "sim/check/lost_update.hpp"
 #include "sim/check/words.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -147,6 +148,7 @@ struct StoreUse {
   std::size_t refused = 0;
   bool writes = false;  ///< some of what it refused were writes, and not just tokens shown in advance
   std::vector<ProcessId> whose;
+  const Fact* equal_token = nullptr;  ///< see rejection_of_equal_token()
 };
 
 StoreUse store_use(const Trace& trace) {
@@ -159,6 +161,7 @@ StoreUse store_use(const Trace& trace) {
     use.writes = use.writes || fact.operation != store::op::raise_fence;
     if (std::find(use.whose.begin(), use.whose.end(), fact.peer) == use.whose.end()) use.whose.push_back(fact.peer);
   }
+  if (use.refused > 0) use.equal_token = rejection_of_equal_token(trace);
   return use;
 }
 
@@ -187,12 +190,22 @@ std::string abandoned_work_in(const Trace& trace) {
 /// `has_one_holder`: with tokens out of order, it is a rightful holder whose token is too low.
 std::string refusals_in(const Trace& trace, const StoreUse& use, bool has_one_holder) {
   if (use.refused == 0) return "";
-  if (has_one_holder && use.writes)
+  if (has_one_holder && use.writes && use.equal_token == nullptr)
     return fmt::format("the store rejected {} write{} from {} for too low a token", use.refused, use.refused == 1 ? "" : "s",
                        names_of(trace, use.whose));
-  const std::string_view what = use.writes ? "stale write" : "stale fencing token";
+  // Of two with the same token, the store may well reject the later holder.
+  const std::string what =
+      std::string(use.equal_token == nullptr ? "stale " : "") + (use.writes ? "write" : "fencing token");
   if (use.refused == 1) return fmt::format("the store rejected {}'s {}", trace.name_of(use.whose.front()), what);
   return fmt::format("the store rejected {} {}s from {}", use.refused, what, names_of(trace, use.whose));
+}
+
+/// A further sentence, if good news about the data would not hold with a store that rejects only lower tokens.
+std::string reliance_on_owner_check(const Trace& trace, const StoreUse& use) {
+  if (use.equal_token == nullptr) return "";
+  return fmt::format(R"( That rests on a store that also rejects an equal token: {} and another client both had token {}. )"
+                     R"(If yours rejects only lower ones, set "accepts_equal_tokens".)",
+                     trace.name_of(use.equal_token->peer), use.equal_token->token);
 }
 
 }  // namespace
@@ -238,7 +251,7 @@ Conclusion conclusion_of(const Trace& trace, std::span<const Violation> violatio
       std::string rest = abandoned.empty() ? "" : ", but " + abandoned;
       if (!refused.empty()) rest += (abandoned.empty() ? ": " : ", and ") + refused;
       for (std::size_t i = 0; i < limits.size(); ++i) rest += (i > 0 ? ", and " : rest.empty() ? ", but " : "; ") + limits[i];
-      return in_both("No violation" + rest + '.');
+      return in_both("No violation" + rest + '.' + reliance_on_owner_check(trace, use));
     }
     case Harm::data: {
       const std::string jobs = what_became_of_jobs(counts);
@@ -255,7 +268,8 @@ Conclusion conclusion_of(const Trace& trace, std::span<const Violation> violatio
     if (!refused.empty()) return fmt::format("{}, but the data is intact: {}.", term, refused);
     return term + (detail.empty() ? "" : ": " + detail) + (use.any ? ". The data is intact." : ".");
   };
-  return {worded(false), worded(true)};
+  const std::string reliance = reliance_on_owner_check(trace, use);
+  return {worded(false) + reliance, worded(true) + reliance};
 }
 
 std::string_view harm_done_at(std::size_t fact, std::span<const Violation> violations) {

@@ -148,6 +148,19 @@ void check_stale_write(const Trace& trace, const History& history, std::vector<V
   if (!history.store_facts().empty()) StaleWrites(trace, history, violations).check();
 }
 
+const Fact* rejection_of_equal_token(const Trace& trace) {
+  FlatIndex<std::uint64_t> fences;  // by store and register
+  for (const Fact& fact : trace.facts()) {
+    if ((fact.kind != FactKind::store_written && fact.kind != FactKind::store_rejected) || fact.token == 0) continue;
+    std::uint64_t& fence = fences[{.first = fact.process.value, .second = fact.resource.value}];
+    if (fact.kind == FactKind::store_written)
+      fence = std::max(fence, fact.token);
+    else if (fact.token == fence && (fact.operation == store::op::write_fenced || fact.operation == store::op::raise_fence))
+      return &fact;
+  }
+  return nullptr;
+}
+
 void check_token_order(const Trace& trace, const History& history, std::vector<Violation>& violations) {
   std::vector<TokenGrant> grants;
   for (const Holding& belief : history.beliefs()) {

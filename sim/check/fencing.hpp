@@ -19,4 +19,8 @@ void check_stale_write(const Trace& trace, const History& history, std::vector<V
 /// Grants are in the order in which the service made them, however late their clients read the replies.
 void check_token_order(const Trace& trace, const History& history, std::vector<Violation>& violations);
 
+/// The first request that a store rejected although it had seen no higher token, so only because another client had
+/// shown the same one. nullptr: a store that rejects only lower tokens would have done the same in this run.
+const Fact* rejection_of_equal_token(const Trace& trace);
+
 }  // namespace lockstep

@@ -12,7 +12,8 @@ void Store::add_register(Resource name, std::int64_t value) {
 
 bool Store::fenced_off(const Register& reg, std::uint64_t token, ProcessId client) const {
   if (!checks_fencing_token_) return false;
-  return token < reg.fence || (token == reg.fence && token != 0 && client != reg.fence_owner);
+  if (token != reg.fence) return token < reg.fence;
+  return !accepts_equal_tokens_ && token != 0 && client != reg.fence_owner;
 }
 
 Reply Store::execute(const Request& request, ProcessId client, MessageId message, WallTime) {

@@ -1,9 +1,8 @@
 // The resource that locks protect: registers and counters, each with a value, a version and a fence.
 //
 // A plain write is always accepted. A store that checks fencing tokens remembers the highest token it has
-// seen per register and refuses smaller ones; an equal token of another owner is refused too, since it can
-// only come from a token source that went back (Kleppmann 2016; Jepsen's wording: once token y was accepted,
-// any x < y must fail). A conditional write compares the version. A decrement tests and subtracts in one
+// seen per register and refuses smaller ones; that is all that Kleppmann (2016) asks for. By default it also refuses
+// an equal token of another owner, which can only come from a token source that went back. A conditional write compares the version. A decrement tests and subtracts in one
 // step and is refused at zero, where an addition of -1 goes below it.
 #pragma once
 
@@ -17,8 +16,11 @@ namespace lockstep {
 
 class Store : public Service {
  public:
-  Store(Recorder& recorder, ProcessId self, bool checks_fencing_token)
-      : recorder_(&recorder), self_(self), checks_fencing_token_(checks_fencing_token) {}
+  Store(Recorder& recorder, ProcessId self, bool checks_fencing_token, bool accepts_equal_tokens = false)
+      : recorder_(&recorder),
+        self_(self),
+        checks_fencing_token_(checks_fencing_token),
+        accepts_equal_tokens_(accepts_equal_tokens) {}
 
   void add_register(Resource name, std::int64_t value);
 
@@ -40,6 +42,7 @@ class Store : public Service {
   Recorder* recorder_;
   ProcessId self_;
   bool checks_fencing_token_;
+  bool accepts_equal_tokens_;
   std::vector<Register> registers_;  // by resource number
 };
 

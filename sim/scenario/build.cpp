@@ -175,7 +175,7 @@ void BuiltWorld::Parts::add_servers() {
     const NodeId id =
         world.add_server(store.name, Role::store, hosts.at(store.name), clock_start(store.clock),
                          {store.service.read, store.service.write}, [&](Recorder& recorder, ProcessId self) {
-                           auto made = std::make_unique<Store>(recorder, self, store.checks_fencing_token);
+                           auto made = std::make_unique<Store>(recorder, self, store.checks_fencing_token, store.accepts_equal_tokens);
                            fill(store, [&](Resource name, std::int64_t value) { made->add_register(name, value); });
                            return made;
                          });

@@ -26,8 +26,12 @@ constexpr Setting store_rows[] = {
         .from(INT64_MIN, INT64_MAX).expecting("an object such as {\"balance\": 0}")
         .by_default("one, named after the store").say("{registers}"),
     setting<&StoreSpec::checks_fencing_token>(
-        "checks_fencing_token", "reject writes whose fencing token is lower than one already seen")
+        "checks_fencing_token", "reject writes whose fencing token is lower than one already seen, or equal to another "
+                                "client's")
         .say("checks fencing tokens", "does not check fencing tokens"),
+    setting<&StoreSpec::accepts_equal_tokens>(
+        "accepts_equal_tokens", "if it checks fencing tokens: reject only lower ones, whoever sends an equal one")
+        .say("accepts equal tokens", "").quiet(),
     included<&StoreSpec::clock>(clock_settings),
     setting<&StoreSpec::service>("service_time", "time to execute a request; a store executes one at a time")
         .of(service_settings).say("service time {service_time}"),

@@ -29,6 +29,7 @@ struct StoreSpec {
   std::map<std::string, std::int64_t> registers;
   ClockSpec clock;
   ServiceSpec service;
+  bool accepts_equal_tokens = false;  ///< also from another client than the one that showed the token first
 
   friend bool operator==(const StoreSpec&, const StoreSpec&) = default;
 };
