@@ -258,7 +258,7 @@ void Metrics::measure_locks(const Run& run, const Scenario& scenario) {
   if (wants("holders_max")) add("holders_max", holders_max(history));
   Duration inside{0};
   for (const Holding& holding : history.critical_sections()) inside += holding.end - holding.begin;
-  if (wants("availability")) add_share("availability", trace.end().ns() - unavailable_time(history).count(), trace.end().ns());
+  if (wants("availability")) add_share("availability", trace.end().ns() - unavailable_time(trace, history).count(), trace.end().ns());
   add("time_inside", inside.count());
 
   for (std::uint32_t i = 1; i < first_grant.size(); ++i) {

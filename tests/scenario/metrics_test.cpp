@@ -297,3 +297,21 @@ TEST_CASE("a holder that does no work counts among the holders", "[metrics]") {
   CHECK(number(run, "holders_max") == 2);
   CHECK(number(run, "overlaps") == 2);
 }
+
+TEST_CASE("a wanted lock is unavailable while its holder is paused", "[metrics]") {
+  HistoryBuilder story;
+  const ProcessId alice = story.client("alice"), bob = story.client("bob");
+  const Resource file = story.resource("file");
+  story.hold(alice, file);
+  story.at(1s).record({.kind = FactKind::stopped, .process = alice});
+  story.at(2s).acquire(bob, file);
+  std::int64_t percent = 20;
+  SECTION("for ever") {}
+  SECTION("until it crashes") { story.at(5s).crash(alice); }
+  SECTION("until it resumes") {
+    story.at(3s).record({.kind = FactKind::suspended, .process = alice});
+    story.at(5s).record({.kind = FactKind::resumed, .process = alice});
+    percent = 70;
+  }
+  CHECK(number(run_of(story.at(10s)), "availability") == percent * 10'000'000);
+}

@@ -56,7 +56,7 @@ double units_per_one(MetricUnit unit) {
 }
 
 std::string title_of_metric(std::string_view name) {
-  if (name == "availability") return "time held or unwanted";
+  if (name == "availability") return "time in use or unwanted";
   if (const std::optional<CostMetric> cost = cost_metric(name)) {
     if (cost->kind == CostMetric::Kind::served) return "served within " + words_of(cost->deadline);
     if (cost->is_wait()) return "acquire latency " + std::string(name.substr(name.find('.') + 1));

@@ -478,7 +478,7 @@ constexpr MetricWord metrics[] = {
     {"acquire_latency.count", MetricUnit::number, "number of acquire latency samples"},
     {"holders_max", MetricUnit::number, "maximum number of concurrent holders of one lock"},
     {"availability", MetricUnit::share,
-     "fraction of the run in which each lock was held or unwanted. Ordinary round trips lower it, so compare locks by served"},
+     "fraction of the run in which each lock was unwanted, or held by a client that was not paused. Ordinary round trips lower it, so compare locks by served"},
     {"time_inside", MetricUnit::duration,
      "total time in critical sections; divided by the length of the run, it is the mean number of holders"},
     {"overlaps", MetricUnit::number, "grants whose critical section overlapped another of the same lock"},
