@@ -170,12 +170,10 @@ class ColumnReader {
                                     example + ", whose comma may be a decimal mark or a thousands separator; give the "
                                               "decimal mark, or save the numbers without commas",
                                     "decimal"));
-    } else if (layout_.separator == ';' && options_.wanted != Measured::anything) {
+    } else if (layout_.separator == ';') {
       problems_.add(problem_in_line(
           ambiguous->line, "an unambiguous number",
           example + ", whose point may be a decimal mark or a thousands separator; give the decimal mark", "decimal"));
-    } else if (layout_.separator == ';') {
-      sample_.notes.push_back("The point in " + example + " was read as a decimal mark, not a thousands separator.");
     }
     return '.';
   }
