@@ -65,6 +65,9 @@ struct Algorithm {
   Terms terms = {};                 ///< those that the fields above do not give
   bool terms_are_declared = false;  ///< by a user's lock, in `terms` or when it runs
   bool hides_validity = false;      ///< it asks several nodes, and tells its holder no time at which the lease ends
+  /// After a timeout its library goes on using the connection, so that requests stay in order, unless nothing has got
+  /// through for so long. Zero: it opens another at once. Duration::max(): it never does.
+  Duration keeps_connection_for{0};
 
   bool uses(std::string_view option) const;
 };

@@ -38,7 +38,8 @@ std::vector<Algorithm> locks() {
      .loss_signal_name = "Session.Done()",
      .if_server_dies = ServerDeath::fails_after_reboot,
      .blocks = always_blocks,
-     .confirmed_with = "etcd client 3.7.4"},
+     .confirmed_with = "etcd client 3.7.4",
+     .keeps_connection_for = Duration::max()},  // a deadline ends the gRPC call alone
     {.name = "etcd-mutex-3.4",
      .summary = "like etcd-mutex, but a waiter does not check that its own key still exists",
      .source = "etcd, clientv3/concurrency, Mutex (3.4, issue 11456)",
@@ -52,7 +53,8 @@ std::vector<Algorithm> locks() {
      .version = "etcd client 3.4",
      .loss_signal_name = "Session.Done()",
      .if_server_dies = ServerDeath::fails_after_reboot,
-     .blocks = always_blocks},
+     .blocks = always_blocks,
+     .keeps_connection_for = Duration::max()},
   };
 }
 

@@ -32,7 +32,8 @@ std::vector<Algorithm> locks() {
      .loss_signal = LossSignal::callback,
      .loss_signal_name = "OnStoppedLeading",
      .blocks = always_blocks,
-     .is_election = true},
+     .is_election = true,
+     .keeps_connection_for = 45s},  // HTTP/2's health check: a ping after 30 s of silence, and 15 s for its answer
   };
 }
 

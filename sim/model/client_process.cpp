@@ -66,6 +66,14 @@ void ClientProcess::close_connection(NodeId node) {
   network_->abandon(connection_to(node));
 }
 
+// The lock's library talks to the nodes alone, so it has no say in the connection to a store.
+void ClientProcess::timed_out(NodeId node) {
+  const ConnectionIndex connection = connection_to(node);
+  if (network_->retransmitted_for(connection) >= keeps_connections_for_ ||
+      recorder().trace().role_of(process_of(node)) != Role::node)
+    network_->abandon(connection);
+}
+
 // Data wins over a timeout that ran out while the process was stopped: a process that looks at its socket again
 // finds it readable, and reads before it looks at the time.
 void ClientProcess::receive(MessageHandle handle) {
@@ -212,7 +220,7 @@ void PendingReplies::write_off(std::uint32_t branch) {
                               .process = client_->id(),
                               .peer = process_of(nodes_[branch]),
                               .message = MessageId(first_message_ + branch)});
-  client_->network_->abandon(client_->connection_to(nodes_[branch]));
+  client_->timed_out(nodes_[branch]);
 }
 
 // Client -------------------------------------------------------------------------------------------------

@@ -32,6 +32,8 @@ class ClientProcess : public Process, public Endpoint {
   void set_router(std::unique_ptr<Router> router) {
     routed_ = std::make_unique<RoutedRequests>(*this, std::move(router));
   }
+  /// A request to a node that times out closes its connection only if that has been retransmitting for so long.
+  void keep_connections_for(Duration silence) { keeps_connections_for_ = silence; }
   void start();
   /// Starts the program unless a fault of the very beginning has crashed or restarted the client.
   void start_first() {
@@ -61,6 +63,7 @@ class ClientProcess : public Process, public Endpoint {
   }
   [[gnu::noinline]] ConnectionIndex other_connection_to(NodeId node);
   void close_connection(NodeId node);
+  void timed_out(NodeId node);
   Task<void> run_when_resumed();
   Task<void> take_leave();
   void hand_over(MessageHandle handle);
@@ -92,6 +95,7 @@ class ClientProcess : public Process, public Endpoint {
   bool leaving_ = false;  // told to end, and not yet gone
   MonotonicTime patient_until_ = MonotonicTime::max();
   bool wants_shared_ = false;
+  Duration keeps_connections_for_{0};
   Waker work_;
 };
 

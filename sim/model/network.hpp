@@ -4,8 +4,8 @@
 // request. It is sent again after the retransmission timeout, which doubles each time (RFC 6298; Linux
 // starts at 200 ms, doubles up to 120 s and gives up after 15 tries), and what was sent after it on the same
 // connection waits behind it. A cut link loses every segment while it is cut, so a request into a partition
-// arrives some time after the partition heals, unless nobody sends it any more. A client that gives up on a
-// request closes that connection; its next request travels on a new one and may overtake the old, which is
+// arrives some time after the partition heals, unless nobody sends it any more. Most clients that give up on a
+// request close that connection; their next request travels on a new one and may overtake the old, which is
 // retransmitted up to 8 times. With datagrams there is no order, no retransmission, and duplicates are possible.
 //
 // A packet that has left when a link is cut still arrives. A message to a process that is down, or that went
@@ -174,6 +174,8 @@ class Network {
     const std::unique_ptr<SlowWire>& slow = slow_[std::size_t{connection} * 2];
     return slow != nullptr && !slow->queue.empty();
   }
+  /// For how long a message of this connection, or a reply, had been retransmitted when it was last lost.
+  Duration retransmitted_for(ConnectionIndex connection) const;
   /// A server closes its clients' connections: a request that is still under way comes back without an answer.
   void refuse_requests_to(ProcessId server);
   /// A process died or came back: its connections are gone, and what is under way to it is lost. What its system had

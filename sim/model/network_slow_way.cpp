@@ -10,6 +10,13 @@ namespace {
 /// At 1, 2, 3, 4, 5, 7, 11 and 19 s. Source: Linux 6.5, ip-sysctl.rst, tcp_syn_linear_timeouts.
 Duration syn_timeout(int lost) { return Duration(1s) * (std::int64_t{1} << std::max(lost - 5, 0)); }
 
+constexpr Duration longest_retransmission_delay = 120s;
+
+/// After a segment was lost so many times.
+Duration retransmission_delay(const NetworkRules& rules, int lost) {
+  return std::min(rules.retransmission_timeout * (std::int64_t{1} << (lost - 1)), longest_retransmission_delay);
+}
+
 }  // namespace
 
 void Network::transmit_slow(MessageHandle handle) {
@@ -143,9 +150,8 @@ void Network::transmission_lost(MessageHandle handle, Wire& wire) {
   const bool connecting = !wire.established && !message.orphan;
   if (connecting) connecting_since_.try_emplace(handle, simulator_->now());
   const bool is_syn = connecting || (slow.is_connecting && !message.orphan);
-  const Duration wait = std::min<Duration>(
-      is_syn ? syn_timeout(message.attempts) : rules_.retransmission_timeout * (std::int64_t{1} << (message.attempts - 1)),
-      120s);
+  const Duration wait = is_syn ? std::min(syn_timeout(message.attempts), longest_retransmission_delay)
+                               : retransmission_delay(rules_, message.attempts);
   TrueTime next = simulator_->now() + wait;
   if (connecting) next = std::min(next, connecting_since_.at(handle) + rules_.connection_timeout);
   if (message.fate != Fate::closes)
@@ -158,6 +164,16 @@ void Network::transmission_lost(MessageHandle handle, Wire& wire) {
   if (!message.orphan && slow.queue.empty()) slow.queue.push_back(handle);
   wire.plain = false;
   simulator_->post(next, retry_kind_, handle);
+}
+
+Duration Network::retransmitted_for(ConnectionIndex connection) const {
+  int lost = 0;
+  for (const std::size_t index : {std::size_t{connection} * 2, std::size_t{connection} * 2 + 1})
+    if (slow_[index] != nullptr && !slow_[index]->queue.empty())
+      lost = std::max<int>(lost, messages_[slow_[index]->queue.front()].attempts);
+  Duration total{0};
+  for (int before = 1; before < lost; ++before) total += retransmission_delay(rules_, before);
+  return total;
 }
 
 void Network::retry(MessageHandle handle) {

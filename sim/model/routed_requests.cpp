@@ -72,7 +72,7 @@ void RoutedRequests::give_up(PendingReplies& waiter, unsigned branch) {
                               .peer = process_of(routed.node),
                               .message = routed.message});
   if (!routed.node) return;
-  client_->network_->abandon(client_->connection_to(routed.node));
+  client_->timed_out(routed.node);
   router_->timed_out(waiter.nodes_[branch], *waiter.request_, routed.node);
 }
 

@@ -50,6 +50,7 @@ std::vector<Entry> list_algorithms(const CommandContext&) {
     entry.more["loss_signal"] = name_of(algorithm.loss_signal);
     entry.more["reentrant"] = algorithm.is_reentrant;
     entry.more["if_server_dies"] = deaths[static_cast<std::size_t>(algorithm.if_server_dies)];
+    entry.more["after_timeout"] = algorithm.keeps_connection_for > Duration(0) ? "keep_connection" : "reconnect";
     entry.detail = (algorithm.version.empty() ? "a recipe" : "models " + std::string(algorithm.version)) +
                    (algorithm.confirmed_with.empty() ? "" : "; confirmed with " + std::string(algorithm.confirmed_with)) +
                    "; loss signal: " + describe_loss_signal(algorithm);

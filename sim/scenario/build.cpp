@@ -334,6 +334,7 @@ void BuiltWorld::Parts::add_clients() {
     if (algorithm == nullptr) throw RunError("there is no lock \"" + lock.name + "\"");
     if (const ServerDeath death = server_death_of(scenario, spec, *algorithm); death != ServerDeath::unnoticed)
       world.network().tell_of_deaths(client.id(), death, spec.reconnect, spec.name);
+    client.keep_connections_for(keeps_connection_for(spec, *algorithm));
     programs.push_back(std::make_unique<ClientProgram>(world, *algorithm, lock, place_of(spec), spec, steps.back()));
     if (is_pooled) programs.back()->serves(*arrival_queues.back());
     client.set_program([program = programs.back().get()](Client& view) { return program->run(view); });

@@ -76,7 +76,8 @@ std::vector<Algorithm> locks() {
      .page = page_of_spring,
      .is_reentrant = true,
      .version = "Spring Integration 7",
-     .loss_signal = LossSignal::never},
+     .loss_signal = LossSignal::never,
+     .keeps_connection_for = Duration::max()},  // as Lettuce, Spring Boot's driver, does
     {.name = "laravel-lock",
      .summary = "Cache::lock: without seconds it never expires; refresh() renews it",
      .source = "Laravel, Illuminate/Cache/RedisLock",

@@ -73,7 +73,7 @@ const LockOptions& redisson_latch_defaults() {
 }  // namespace
 
 std::vector<Algorithm> locks() {
-  return {
+  std::vector<Algorithm> all = {
     {.name = "redisson-lock",
      .summary = "a reentrant lock in a hash, renewed by a watchdog; waiters are notified by pub/sub",
      .source = "Redisson, RLock",
@@ -227,6 +227,10 @@ std::vector<Algorithm> locks() {
      .terms = {.quorum = false},
      .hides_validity = true},
   };
+  // Its pool hands out the connection that was used last, and closes one only when a PING has had no answer for 30 s.
+  // Source: connection/ConnectionsHolder.java, client/handler/PingConnectionHandler.java.
+  for (Algorithm& one : all) one.keeps_connection_for = 30s;
+  return all;
 }
 
 }  // namespace lockstep::redisson

@@ -87,7 +87,8 @@ std::vector<Algorithm> locks() {
      .drift_allowance = NodeRedlock::drift,
      .version = "redlock 5.0.0-beta.2",
      .if_server_dies = ServerDeath::resends,
-     .confirmed_with = "redlock 5.0.0-beta.2"},
+     .confirmed_with = "redlock 5.0.0-beta.2",
+     .keeps_connection_for = Duration::max()},  // as ioredis does
     {.name = "redsync",
      .summary = "Redlock for Go: its timeout of 5 % of the TTL only bounds connecting",
      .source = "go-redsync/redsync 4",
@@ -138,7 +139,8 @@ std::vector<Algorithm> locks() {
      .stays_alive = true,
      .drift_allowance = Redlock::drift_allowance,
      .version = "RedLock.net 2",
-     .loss_signal_name = "IsAcquired"},
+     .loss_signal_name = "IsAcquired",
+     .keeps_connection_for = Duration::max()},
   };
 }
 

@@ -6,7 +6,9 @@
 //                it in between (F7.R4; "lost_key")
 //   IsAcquired   what the last turn of the timer has found, and not a look at a clock. So it may become false, and true again
 //
-// Source: samcook/RedLock.net, RedLock.cs, Lua/Extend.lua.
+// StackExchange.Redis has one connection to each server, and keeps it after a timeout.
+// Deviation: its newer releases open another at a timeout if they have read nothing for four times the timeout.
+// Source: samcook/RedLock.net, RedLock.cs, Lua/Extend.lua; StackExchange/StackExchange.Redis, PhysicalBridge.cs.
 #pragma once
 
 #include <vector>

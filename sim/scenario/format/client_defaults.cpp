@@ -44,6 +44,11 @@ ServerDeath server_death_of(const Scenario& scenario, const ClientSpec& client, 
   return algorithm.if_server_dies;
 }
 
+Duration keeps_connection_for(const ClientSpec& client, const Algorithm& algorithm) {
+  if (client.after_timeout == AfterTimeout::by_lock) return algorithm.keeps_connection_for;
+  return client.after_timeout == AfterTimeout::reconnect ? Duration(0) : Duration::max();
+}
+
 std::string_view name_of(LossSignal signal) {
   if (signal == LossSignal::never) return "never";
   return signal == LossSignal::watchable ? "watchable" : "callback";

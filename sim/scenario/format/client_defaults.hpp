@@ -14,6 +14,9 @@ bool watches_for_loss(const ClientSpec& client, const Algorithm& algorithm);
 /// Never ServerDeath::by_lock.
 ServerDeath server_death_of(const Scenario& scenario, const ClientSpec& client, const Algorithm& algorithm);
 
+/// As Algorithm::keeps_connection_for.
+Duration keeps_connection_for(const ClientSpec& client, const Algorithm& algorithm);
+
 /// "never", "watchable" or "callback".
 std::string_view name_of(LossSignal signal);
 

@@ -101,6 +101,11 @@ constexpr Word deaths[] = {
     {"default", "as the lock's library does: see `lockstep list algorithms --json`"}};
 bool resends(const ClientSpec& client) { return client.if_server_dies == ServerDeath::resends; }
 
+constexpr Word after_timeouts[] = {
+    {"reconnect", "it closes the connection and opens another, so its next request may overtake the old one"},
+    {"keep_connection", "it goes on using the connection, so its requests stay in order"},
+    {"default", "as the lock's library does: see `lockstep list algorithms --json`"}};
+
 constexpr Setting client_rows[] = {
     setting<&ClientSpec::starts>("starts", "start time, sampled per client"),
     setting<&ClientSpec::starts_by>("starts_by", "the clock that \"starts\" refers to").one_of(starting_clocks).quiet(),
@@ -120,6 +125,9 @@ constexpr Setting client_rows[] = {
         .one_of(deaths).quiet(),
     setting<&ClientSpec::reconnect>("reconnect", "interval between reconnect attempts")
         .only_if<&resends>("has no effect without \"if_server_dies\": \"resends\""),
+    setting<&ClientSpec::after_timeout>("after_timeout", "what it does with its connection to a node when a request "
+                                                         "times out")
+        .one_of(after_timeouts).quiet(),
     setting<&ClientSpec::nodes>("nodes", "the nodes that its lock connects to; most locks use only the first")
         .naming(NameOf::node).expecting("an array of nodes").by_default("all lock nodes").quiet(),
     setting<&ClientSpec::is_measured>("measured", "its acquires count in throughput, served, acquire latency and fairness")

@@ -93,6 +93,8 @@ void check_client(const JsonCursor& client, const Scenario& scenario, const Lock
     member("nodes").complain("contradicts /algorithm/place, which determines the node for each key");
   if (json.contains("if_server_dies") && scenario.network.datagrams)
     member("if_server_dies").complain("has no effect with \"datagrams\": true; only a connection reveals a crash");
+  if (json.contains("after_timeout") && scenario.network.datagrams)
+    member("after_timeout").complain("has no effect with \"datagrams\": true, which has no connections");
   if (has_place && json.contains("if_server_dies") && json.at("if_server_dies") == "resends")
     member("if_server_dies")
         .complain("is not possible with /algorithm/place: a client that fails over does not queue requests for "

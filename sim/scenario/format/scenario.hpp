@@ -126,6 +126,9 @@ enum class OnNews : std::uint8_t {
 /// Which clock says that it is time for a client to begin.
 enum class StartsBy : std::uint8_t { true_time, wall_clock };
 
+/// What becomes of the connection to a node when a request times out.
+enum class AfterTimeout : std::uint8_t { reconnect, keep_connection, by_lock };
+
 struct ClientSpec {
   std::string name;
   std::string site;
@@ -142,6 +145,7 @@ struct ClientSpec {
   std::optional<LockOptions> algorithm;  ///< its own, where it differs from the scenario's
   std::vector<Step> does;
   bool is_measured = true;
+  AfterTimeout after_timeout = AfterTimeout::by_lock;
 
   friend bool operator==(const ClientSpec&, const ClientSpec&) = default;
 };
