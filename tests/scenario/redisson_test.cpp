@@ -125,4 +125,30 @@ TEST_CASE("the unlock of a MultiLock ends at the first server that has forgotten
   CHECK(grants_of("redisson-redlock", "2", "n1") == 2);  // also where more than half are all of them
 }
 
+TEST_CASE("a renewal without an answer is sent again, four times", "[run][redisson]") {
+  const Run frozen = run(testing::scenario_of(R"({"duration": "38s", "storage": null, "nodes": {"count": 1},
+      "algorithm": "redisson-lock", "clients": {"alice": {"does": [{"acquire": "l"}, {"work": "60s"}]}},
+      "faults": [{"at": "5s", "pause": "n1"}]})"));
+  std::vector<TrueTime> sent;
+  for (const Fact& fact : frozen.trace.facts())
+    if (fact.kind == FactKind::message_sent && fact.operation == redis::op::redisson_renew) sent.push_back(fact.at);
+  REQUIRE(sent.size() == 5);
+  for (std::size_t i = 1; i < sent.size(); ++i) {  // the timeout of 3 s, and a delay of 0.5 to 2 s
+    CHECK(sent[i] - sent[i - 1] >= 3500ms);
+    CHECK(sent[i] - sent[i - 1] <= 5s);
+  }
+}
+
+TEST_CASE("a resent renewal reaches the new master in time", "[run][redisson]") {
+  const Run failover = run(testing::scenario_of(R"({"duration": "80s", "storage": null,
+      "nodes": {"names": ["m", "r1", "r2"], "replica_of": "m"}, "sentinels": {"down_after": "14s"},
+      "algorithm": {"name": "redisson-lock", "place": "sentinels"}, "clients": {
+        "alice": {"starts": "1s", "does": [{"acquire": "l"}, {"work": "60s"}, {"release": "l"}]},
+        "bob": {"starts": "28s", "does": [{"acquire": "l"}, {"work": "1s"}, {"release": "l"}]}},
+      "faults": [{"at": "10s", "pause": "m", "for": "69s"}]})"));
+  REQUIRE(failover.history.beliefs().size() == 2);
+  CHECK(failover.violations.empty());
+  CHECK(failover.history.lapses(failover.history.acquisitions().front()).empty());
+}
+
 }  // namespace lockstep

@@ -11,19 +11,18 @@ Duration equal_jitter(Client& client, Duration base, Duration longest, int attem
   return client.random_delay(Distribution::uniform(delay / 2, delay));
 }
 
-Task<Reply> execute(Client& client, NodeId node, Request command, Duration timeout) {
-  constexpr int retry_attempts = 4;
+Duration rest_of(Duration timeout, MonotonicTime sent, const Client& client) {
+  if (timeout == Client::no_timeout) return Duration(0);
+  return std::max(timeout - (client.monotonic_now() - sent), Duration(0));
+}
+
+Task<Reply> execute(Client& client, NodeId node, Request command, Duration timeout, Repeat repeat) {
   for (int attempt = 0;; ++attempt) {
     const MonotonicTime sent = client.monotonic_now();
     const Reply reply = co_await client.ask(node, command, timeout);
-    if (reply.error != ReplyError::closed) co_return reply;
-    if (reply.unknown()) {
-      const Duration left = timeout - (client.monotonic_now() - sent);
-      if (timeout != Client::no_timeout && left > Duration(0)) co_await client.sleep_for(left);
-      co_return reply;
-    }
-    if (attempt == retry_attempts) co_return reply;
-    const Duration delay = equal_jitter(client, 1s, 2s, attempt);
+    if (reply.unknown() && reply.error == ReplyError::closed) co_await client.sleep_for(rest_of(timeout, sent, client));
+    if (attempt == retry_attempts || !is_repeated(reply, repeat)) co_return reply;
+    const Duration delay = retry_delay(client, attempt);
     co_await client.sleep_for(delay);
   }
 }

@@ -8,7 +8,8 @@ namespace scripts = redis::redisson;
 
 Task<AcquireResult> RedissonCounter::acquire(Client& client, Resource resource) {
   if (is_set_.insert(resource).second)
-    co_await redisson::execute(client, node_, scripts::set_number(scripts_, resource, first_), options_.node_timeout);
+    co_await redisson::execute(client, node_, scripts::set_number(scripts_, resource, first_), options_.node_timeout,
+                               redisson::Repeat::if_unanswered);
   const OwnerToken permit = client.new_owner_token();
   const Request take = scripts::about(scripts_.take, resource, permit, scripts_.expires ? options_.ttl : Duration(0));
   const Request subscribe = scripts::about(scripts_.subscribe, resource);
@@ -21,8 +22,10 @@ Task<AcquireResult> RedissonCounter::acquire(Client& client, Resource resource) 
 
 Task<Outcome> RedissonCounter::release(Client& client, Lease lease) {
   const Request give = scripts::about(scripts_.give, lease.resource, lease.owner);
-  const Reply reply =
-      co_await redisson::execute(client, node_, scripts::sent_at(client.now(ClockKind::wall), give), options_.node_timeout);
+  // Only a permit with a name can be returned twice without harm.
+  const redisson::Repeat repeat = scripts_.expires ? redisson::Repeat::if_unanswered : redisson::Repeat::if_unsent;
+  const Reply reply = co_await redisson::execute(client, node_, scripts::sent_at(client.now(ClockKind::wall), give),
+                                                 options_.node_timeout, repeat);
   co_return reply.outcome;
 }
 

@@ -32,7 +32,7 @@ Task<AcquireResult> RedissonLock::acquire(Client& client, Resource resource) {
   if (taken.is_refused() && scripts_.leave != no_operation && lock.patience > 0) {
     Request leave = scripts::about(scripts_.leave, resource, owner_);
     leave.patience = lock.patience;
-    co_await redisson::execute(client, node_, leave, options_.node_timeout);
+    co_await redisson::execute(client, node_, leave, options_.node_timeout, redisson::Repeat::if_unanswered);
   }
   if (!taken.reply.yes()) co_return taken.is_refused() ? Outcome::no : Outcome::unknown;
 

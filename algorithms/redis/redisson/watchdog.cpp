@@ -1,5 +1,7 @@
 #include "algorithms/redis/redisson/watchdog.hpp"
 
+#include <utility>
+
 #include "algorithms/redis/redisson/command.hpp"
 
 namespace lockstep {
@@ -34,24 +36,36 @@ Task<void> RedissonWatchdog::turn(Client& client) {
   while (!entries_.empty()) {
     co_await client.sleep_for(options_.ttl / 3);
     const std::vector<Entry> all = entries_;
-    for (const Entry& entry : all) {
-      const LocalTime sent = client.now(options_.clock);
-      std::size_t renewed = 0, gone = 0;
-      const auto count = [&](const Reply& reply) {
-        renewed += reply.yes() ? 1 : 0;
-        gone += reply.no() && reply.error == ReplyError::none ? 1 : 0;
-      };
-      if (entry.nodes.size() == 1) {
-        const Reply reply = co_await redisson::execute(client, entry.nodes.front(), entry.renew, options_.node_timeout);
-        count(reply);
-      } else {
-        AskAll round = client.ask_all(entry.nodes, entry.renew, options_.node_timeout);
-        for (const Reply& reply : co_await round) count(reply);
-      }
-      if (renewed >= entry.needed) holder_->lease_extended(entry.renew.resource, sent + options_.ttl);
-      if (gone == entry.nodes.size()) forget(entry.renew.resource);
-    }
+    for (const Entry& entry : all) co_await renew(client, entry);
   }
+}
+
+Task<void> RedissonWatchdog::renew(Client& client, const Entry& entry) {
+  std::vector<NodeId> unanswered = entry.nodes;
+  std::size_t renewed = 0, gone = 0;
+  LocalTime counts_from = client.now(options_.clock);  // the earliest attempt that a node has confirmed
+  for (int attempt = 0;; ++attempt) {
+    if (renewed == 0) counts_from = client.now(options_.clock);
+    const MonotonicTime sent = client.monotonic_now();
+    const std::vector<NodeId> asked = std::exchange(unanswered, {});
+    AskAll round = client.ask_all(asked, entry.renew, options_.node_timeout);
+    const std::span<const Reply> replies = co_await round;
+    bool awaits_timeout = false;
+    for (std::size_t i = 0; i < asked.size(); ++i) {
+      const Reply& reply = replies[i];
+      renewed += reply.yes() ? 1 : 0;
+      gone += reply.no() && reply.error == ReplyError::none ? 1 : 0;
+      awaits_timeout = awaits_timeout || reply.unknown();
+      if (redisson::is_repeated(reply, redisson::Repeat::if_unanswered)) unanswered.push_back(asked[i]);
+    }
+    if (renewed >= entry.needed || unanswered.empty()) break;
+    if (awaits_timeout) co_await client.sleep_for(redisson::rest_of(options_.node_timeout, sent, client));
+    if (attempt == redisson::retry_attempts) break;
+    const Duration delay = redisson::retry_delay(client, attempt);
+    co_await client.sleep_for(delay);
+  }
+  if (renewed >= entry.needed) holder_->lease_extended(entry.renew.resource, counts_from + options_.ttl);
+  if (gone == entry.nodes.size()) forget(entry.renew.resource);
 }
 
 }  // namespace lockstep

@@ -4,8 +4,10 @@
 // comes in between is prolonged for the first time at the next turn. It counts the holds that this process knows of, and every
 // unlock takes one away, whatever the server answers. When the server says that a lock is not ours any more, it
 // is forgotten, and nobody is told (issue 4698). It stops with the last unlock, and begins anew with the next lock.
-// Deviation: the library renews up to 100 locks in one script, and the timer of a stopped watchdog still fires, so a lock
-// taken soon after may be renewed earlier than here.
+// A renewal without an answer is sent again, as command.hpp says.
+// Deviation: each server of a multi-lock has a watchdog of its own; here one serves all, and stops resending once enough
+// of them have renewed. Also, the library renews up to 100 locks in one script, and the timer of a stopped watchdog still
+// fires, so a lock taken soon after may be renewed earlier than here.
 // Source: redisson/redisson, renewal/LockRenewalScheduler.java, RenewalTask.java, LockTask.java.
 #pragma once
 
@@ -36,6 +38,7 @@ class RedissonWatchdog {
   Entry* find(Resource lock);
   void forget(Resource lock);
   Task<void> turn(Client& client);
+  Task<void> renew(Client& client, const Entry& entry);
 
   const LockOptions& options_;
   LeaseHolder* holder_ = nullptr;
