@@ -99,8 +99,10 @@ class RedisInstallation : public Installation {
     RedisNodeOptions options{.persistence = own.persistence, .memory = own.memory};
     ReplicationOptions& part = options.replication;
     part.master = id_of(own.replica_of);
-    for (const NodeSpec& other : deployment().nodes)
+    for (const NodeSpec& other : deployment().nodes) {
       if (settings_of(other).replica_of == node.name) part.replicas.push_back(id_of(other.name));
+      if (const Duration lag = settings_of(other).replication_lag; lag > Duration(0)) part.lags[id_of(other.name)] = lag;
+    }
     part.in_group = part.master || !part.replicas.empty() || own.min_replicas_to_write > 0;
     part.priority = static_cast<std::int32_t>(own.priority);
     part.min_replicas_to_write = own.min_replicas_to_write;

@@ -37,6 +37,13 @@ std::map<std::string, std::int64_t> replicas_by_master(const std::vector<NodeSpe
   return replicas;
 }
 
+void check_lag(const std::vector<NodeSpec>& nodes, Complaints& complaints) {
+  const auto lags = [](const NodeSpec& node) { return settings_of(node).replication_lag > Duration(0); };
+  const auto is_lagging_replica = [&](const NodeSpec& node) { return lags(node) && !settings_of(node).replica_of.empty(); };
+  if (std::any_of(nodes.begin(), nodes.end(), lags) && std::none_of(nodes.begin(), nodes.end(), is_lagging_replica))
+    complaints.complain("/nodes", "gives \"replication_lag\" to no replica: set it on a node that has \"replica_of\"");
+}
+
 void check_sentinels(SentinelsSettings& sentinels, const std::vector<NodeSpec>& nodes, Complaints& complaints) {
   const std::size_t count = sentinels.names.size();
   if (sentinels.quorum == 0) sentinels.quorum = count / 2 + 1;
@@ -142,6 +149,7 @@ void check_fill(const Demands::FaultOnNodes& fault, const std::vector<NodeSpec>&
 
 void check(Deployment& deployment, const Demands& demands, Complaints& complaints) {
   check_groups(deployment.nodes, complaints);
+  check_lag(deployment.nodes, complaints);
   if (deployment.whole.as<GroupSettings>().sentinels) {
     auto& groups = *static_cast<GroupSettings*>(deployment.whole.edit());
     check_sentinels(*groups.sentinels, deployment.nodes, complaints);

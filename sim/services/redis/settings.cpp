@@ -85,6 +85,10 @@ constexpr Setting node_rows[] = {
     setting<&NodeSettings::replica_of>("replica_of", "the master that it replicates; set on /nodes, it applies to "
                                                      "all other nodes")
         .naming(NameOf::node).quiet().say("replica of {replica_of}"),
+    setting<&NodeSettings::replication_lag>(
+        "replication_lag", "as a replica: how long each write waits in its master's memory before it is sent. A master "
+                           "that crashes or loses power loses those writes, unlike messages on a slow link")
+        .or_zero().quiet().say("replication lag {replication_lag}"),
     setting<&NodeSettings::priority>("priority", "replica priority: the lowest is promoted first; 0 is never promoted")
         .from(0, 1'000'000).quiet(),
     setting<&NodeSettings::min_replicas_to_write>(

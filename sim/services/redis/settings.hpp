@@ -19,6 +19,7 @@ struct NodeSettings {
   std::int64_t priority = 100;             ///< smaller is promoted first, 0 never
   std::int64_t min_replicas_to_write = 0;
   Duration min_replicas_max_lag = 10s;     ///< whole seconds
+  Duration replication_lag{0};             ///< as a replica: so long its master's stream waits before it is sent
 };
 inline const NodeSettings& settings_of(const NodeSpec& node) { return node.own.as<NodeSettings>(); }
 

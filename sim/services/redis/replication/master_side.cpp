@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/kernel/sleep.hpp"
 #include "sim/model/server.hpp"
 #include "sim/services/redis/argv_door.hpp"
 #include "sim/services/redis/errors.hpp"
@@ -45,8 +46,24 @@ void Replication::append(std::shared_ptr<const Piece> piece) {
     message->piece = piece;
     message->value = piece->end;
     if (piece->effects.size() == 1) message->resource = piece->effects.front().key;
-    tell(replica.id, std::move(message));
+    feed(replica.id, std::move(message));
   }
+}
+
+void Replication::feed(ProcessId replica, std::unique_ptr<ServerMessage> message) {
+  const auto lag = options_.lags.find(replica);
+  if (lag == options_.lags.end()) return tell(replica, std::move(message));
+  unsent_[replica].push_back(std::move(message));
+  server_->strand().spawn(send_oldest_after(lag->second, replica));
+}
+
+// The oldest, and not its own: timers of one instant may fire in any order, and a stream keeps its order.
+Task<void> Replication::send_oldest_after(Duration lag, ProcessId replica) {
+  co_await sleep_for(server_->strand(), lag);
+  std::deque<std::unique_ptr<ServerMessage>>& unsent = unsent_.at(replica);
+  std::unique_ptr<ServerMessage> oldest = std::move(unsent.front());
+  unsent.pop_front();
+  tell(replica, std::move(oldest));
 }
 
 void Replication::command_done(ProcessId client) {
@@ -91,7 +108,7 @@ void Replication::hear_hello(ProcessId from, const ReplicaHello& hello) {
     replica.acknowledged = 0;
   }
   replicas_.push_back(replica);
-  tell(from, std::move(answer));
+  feed(from, std::move(answer));
   count_good_replicas();
 }
 
@@ -113,7 +130,7 @@ void Replication::send_everything(ReplicaState& replica) {
   answer->data = std::move(data);
   replica.state = ReplicaState::State::online;
   replica.acknowledged_second = now_second();
-  tell(replica.id, std::move(answer));
+  feed(replica.id, std::move(answer));
 }
 
 void Replication::drop_replica(std::size_t at, bool tell_it) {
@@ -187,7 +204,7 @@ void Replication::ask_for_acks() {
     if (replica.state != ReplicaState::State::online) continue;
     auto question = std::make_unique<ReplicaGetAck>();
     question->link = replica.link;
-    tell(replica.id, std::move(question));
+    feed(replica.id, std::move(question));
   }
 }
 

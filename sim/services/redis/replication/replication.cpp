@@ -29,6 +29,7 @@ void Replication::started(Server& server) {
   waiting_.clear();
   written_.clear();
   replicas_.clear();
+  unsent_.clear();
   links_ = 0;
   shutdown_at_.reset();
   unsynced_.clear();

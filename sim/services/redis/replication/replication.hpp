@@ -9,6 +9,9 @@
 // A promoted replica keeps the old history as its second one, so that its former peers can go on; an old master that
 // has written on alone is beyond that point and is overwritten.
 //
+// What is meant for a lagging replica waits in the master's output buffer. That is the process's memory: it is not sent
+// during a pause, and is gone after a crash.
+//
 // The group of the start is taken to be in step at time zero.
 //
 // Left out: the RDB transfer's length, output buffer limits, chained replicas' own resynchronization ids, PING/AUTH
@@ -18,6 +21,7 @@
 #pragma once
 
 #include <deque>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -42,6 +46,7 @@ struct ReplicationOptions {
   std::int32_t priority = 100;       ///< replica-priority
   std::int64_t min_replicas_to_write = 0;
   std::int64_t min_replicas_max_lag = 10;  ///< in whole seconds
+  std::map<ProcessId, Duration> lags{};    ///< of the nodes that lag when they are its replicas
 };
 
 namespace redis {
@@ -149,6 +154,9 @@ class Replication : public Data::Observer {
   // As a master: master_side.cpp.
   void flush();
   void append(std::shared_ptr<const Piece> piece);
+  /// Sends a part of the stream, after the replica's lag.
+  void feed(ProcessId replica, std::unique_ptr<ServerMessage> message);
+  Task<void> send_oldest_after(Duration lag, ProcessId replica);
   void hear_hello(ProcessId from, const ReplicaHello& hello);
   void send_everything(ReplicaState& replica);
   void hear_ack(ProcessId from, const ReplicaAck& ack);
@@ -197,6 +205,7 @@ class Replication : public Data::Observer {
 
   // A master.
   std::vector<ReplicaState> replicas_;
+  std::map<ProcessId, std::deque<std::unique_ptr<ServerMessage>>> unsent_;  // by lagging replica
   std::vector<ProcessId> watchers_;  // sentinels that have pinged it: connections that end with it
   std::int64_t good_replicas_ = 0;
   std::vector<std::int64_t> written_;  // by client: the offset after its last command
