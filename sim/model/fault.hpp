@@ -17,7 +17,7 @@ namespace lockstep {
 
 enum class FaultKind : std::uint8_t {
   stop,          ///< GC, SIGSTOP: no code runs, clocks run, packets queue
-  suspend,       ///< frozen VM: the monotonic clock stands still too
+  suspend,       ///< the monotonic clock stands still too; in a paused VM also the wall clock
   slow,          ///< every local step takes `factor` times as long
   crash,         ///< memory is lost; with `lasts` the process restarts after that long
   restart,       ///< the process crashes, unless it is down, and is back at once

@@ -1,8 +1,8 @@
 // A process: one line of execution, two clocks of its own, and what can befall it.
 //
-// Stopped (garbage collection, SIGSTOP): no code runs, both clocks run on, packets queue. Suspended (a frozen
-// virtual machine): the monotonic clock stands still as well, and so may the wall clock, unless the host sets it
-// right when the machine goes on. Slowed: every local step takes k times as long. Crashed: what it held in
+// Stopped (garbage collection, SIGSTOP): no code runs, both clocks run on, packets queue. Suspended (a sleeping
+// laptop): the monotonic clock stands still as well. In a paused virtual machine so does the wall clock, which then
+// stays behind. Slowed: every local step takes k times as long. Crashed: what it held in
 // memory is gone and nothing of it runs afterwards, until a restart. Stops nest: two overlapping pauses end
 // with the later one.
 #pragma once

@@ -13,7 +13,7 @@
 //   monotonic_clock_set  who        -          value: reading in ns, extra: rate in ppb; a ClockSegment starts here
 //   wall_clock_set       who        -          value: reading in ns since the Unix epoch, extra: rate in ppb
 //   stopped              who        -          SIGSTOP or garbage collection: no code runs, both clocks run
-//   suspended            who        -          frozen VM: no code runs, the monotonic clock stands still too
+//   suspended            who        -          a sleeping machine: no code runs, the monotonic clock stands still too
 //   resumed              who        -          end of `stopped` or `suspended`
 //   slowed               who        -          value: local steps take value/1000 times as long (1000: normal)
 //   crashed              who        -          what it held in memory is gone; nothing of it runs afterwards.

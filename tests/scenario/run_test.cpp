@@ -231,4 +231,21 @@ TEST_CASE("a loop in which nothing is left to do ends, since no time would pass 
   CHECK(run(released).history.acquisitions().size() == 2);
 }
 
+TEST_CASE("a wall clock reveals the expiry to a sleeping laptop, but not to a paused VM", "[run]") {
+  const auto loses_update = [](const std::string& fault) {
+    const Scenario scenario = testing::scenario_of(R"({"nodes": {"count": 1},
+        "algorithm": {"name": "set-token", "ttl": "10s", "clock": "wall"}, "clients": {
+          "alice": {"on_expiry": "check_before_write",
+                    "does": [{"acquire": "l"}, {"read": "disk"}, {"work": "1s"}, {"write": "disk"}, {"release": "l"}]},
+          "bob": {"starts": "1s", "does": [{"acquire": "l"}, {"read": "disk"}, {"write": "disk"}, {"release": "l"}]}},
+        "faults": [{"at": "500ms", "for": "15s", ")" + fault + R"(": "alice"}]})");
+    REQUIRE(scenario.faults.size() == 1);
+    const Run done = run(scenario);
+    return std::any_of(done.violations.begin(), done.violations.end(),
+                       [](const Violation& one) { return one.check == Check::lost_update; });
+  };
+  CHECK_FALSE(loses_update("suspend"));
+  CHECK(loses_update("pause_vm"));
+}
+
 }  // namespace lockstep

@@ -390,6 +390,8 @@ void read_what(ObjectCursor& object, const FaultWord& word, FaultSpec& fault, Re
       if (!lasts) object.missing("for", "how long the command takes");
       break;
     case FaultKind::suspend:
+      fault.halts_wall_clock = word.halts_wall_clock;
+      if (word.halts_wall_clock) break;
       if (const auto clock = object.take("clock")) fault.halts_wall_clock = clock->word({"monotonic", "both"}) == std::size_t{1};
       break;
     case FaultKind::stop:

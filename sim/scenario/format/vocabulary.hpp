@@ -176,8 +176,9 @@ struct FaultWord {
   FaultKind kind;
   FaultTarget target;
   std::string_view text;
+  bool halts_wall_clock = false;
 };
-/// Every kind, those of single services last; "pause" is another word for "stop".
+/// Every kind, those of single services last; "pause" is another word for "stop", and "pause_vm" a case of "suspend".
 std::span<const FaultWord> fault_words();
 /// It takes no "for".
 bool is_instant(FaultKind kind);
