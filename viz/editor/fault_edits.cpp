@@ -107,10 +107,10 @@ Duration new_fault_length(const Json& scenario) {
 Edit with_fault_placed(Json scenario, std::string_view tool, const std::string& process, Duration at) {
   const std::string time = format_duration(within_run(scenario, at));
   const std::string length = format_duration(new_fault_length(scenario));
-  if (tool == "pause" || tool == "crash" || tool == "power_loss")
+  if (tool == "pause" || tool == "pause_vm" || tool == "crash" || tool == "power_loss")
     return with_new_fault(std::move(scenario), {{"at", time}, {std::string(tool), process}, {"for", length}});
   if (tool == "isolate") return with_partition(std::move(scenario), {process}, {}, at);
-  if (tool != "clock") return refused_edit("expected pause, crash, power_loss, clock or isolate");
+  if (tool != "clock") return refused_edit("expected pause, pause_vm, crash, power_loss, clock or isolate");
   const std::string by = format_duration(duration_at(scenario["algorithm"], "ttl").value_or(run_length(scenario) / 3));
   return with_new_fault(std::move(scenario), {{"at", time}, {"step_clock", process}, {"by", by}});
 }

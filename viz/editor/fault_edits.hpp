@@ -26,7 +26,7 @@ std::vector<FaultBar> fault_bars(const Json& scenario, const picture::Recording&
 struct FaultTool {
   std::string_view name, label, help;
 };
-inline constexpr std::array<FaultTool, 5> fault_tools = {{
+inline constexpr std::array<FaultTool, 6> fault_tools = {{
     {.name = "pause",
      .label = "Pause",
      .help = "The process stops, as in a garbage collection; its clocks keep running"},
@@ -34,6 +34,7 @@ inline constexpr std::array<FaultTool, 5> fault_tools = {{
     {.name = "clock", .label = "Clock", .help = "Its wall clock jumps forward by one TTL"},
     {.name = "isolate", .label = "Isolate", .help = "A partition between this process and all others"},
     {.name = "power_loss", .label = "Power loss", .help = "A crash that also loses what was not yet fsynced"},
+    {.name = "pause_vm", .label = "Pause VM", .help = "A pause in which both of its clocks halt, and stay behind"},
 }};
 
 /// How long a new fault lasts.
