@@ -5,10 +5,13 @@
 
 #include "algorithms/registry.hpp"
 #include "sim/analysis/contract/breach_cause.hpp"
+#include "sim/analysis/observations.hpp"
+#include "sim/check/fencing.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/warnings.hpp"
 #include "sim/scenario/format/write.hpp"
+#include "sim/trace/store_operations.hpp"
 
 namespace lockstep {
 namespace {
@@ -37,6 +40,38 @@ std::set<std::string_view> acquired_locks(const Run& run) {
   std::set<std::string_view> locks;
   for (const Holding& holding : run.history.beliefs()) locks.insert(run.trace.name_of(holding.resource));
   return locks;
+}
+
+/// What the stores of a run made of the clients' work.
+struct StoredWork {
+  std::set<std::pair<std::string_view, std::string_view>> written;  // store and register
+  std::size_t rejected_without_token = 0;
+
+  explicit StoredWork(const Run& run) {
+    for (const Fact& fact : run.trace.facts()) {
+      if (!store::op::writes.has(fact.operation)) continue;
+      if (fact.kind == FactKind::store_written)
+        written.emplace(run.trace.name_of(fact.process), run.trace.name_of(fact.resource));
+      if (fact.kind == FactKind::store_rejected && fact.token == 0 && !store::op::tested.has(fact.operation))
+        ++rejected_without_token;
+    }
+  }
+};
+
+/// A store does well to reject a holder that another has replaced. A write without a token would fail in any run.
+bool drops_writes(const Run& changed, const Run& failed) {
+  const StoredWork now(changed), before(failed);
+  return now.rejected_without_token > before.rejected_without_token ||
+         !std::includes(now.written.begin(), now.written.end(), before.written.begin(), before.written.end());
+}
+
+/// Whether the changed run lacks something without which a check cannot fail at any timing. Contention and late releases
+/// are not among these: to end them is a cure.
+bool exercises_less(const Run& changed, const Run& failed) {
+  using enum analysis::Observation;
+  const analysis::Observations now(changed), before(failed);
+  const auto needs = {token, lock_key, write, decrement, nested_attempt, job, raft};
+  return std::any_of(needs.begin(), needs.end(), [&](auto need) { return before.has(need) && !now.has(need); });
 }
 
 /// A holder that has abandoned its work before the fault counts: it has dealt with it.
@@ -232,14 +267,18 @@ std::optional<Experiment> Experimenter::perform(Experiment experiment, bool is_s
   experiment.violated = violated_checks(*done);
   experiment.effect = effect_in(*done);
   if (!is_sceptical || !helps(experiment.effect)) return experiment;
+  experiment.rejects_equal_token = rejection_of_equal_token(done->trace) != nullptr;
   const std::set<std::string_view> acquired = acquired_locks(*done), before = acquired_locks(baseline_);
   if ((acquired.empty() && is_liveness(failure_.check)) ||
       !std::includes(acquired.begin(), acquired.end(), before.begin(), before.end()))
     experiment.effect = Effect::nobody_acquires;
   else if (misses_a_fault(*scenario, *done))
     experiment.effect = Effect::fault_missed;
-  else if (abandons_work(*scenario, *done) || (is_liveness(failure_.check) && lets_clients_give_up(*done, baseline_)))
+  else if (drops_writes(*done, baseline_) || abandons_work(*scenario, *done) ||
+           (is_liveness(failure_.check) && lets_clients_give_up(*done, baseline_)))
     experiment.effect = Effect::work_not_done;
+  else if (exercises_less(*done, baseline_))
+    experiment.effect = Effect::not_exercised;
   else if (is_coincidence(*scenario, experiment))
     experiment.effect = Effect::coincidental;
   else

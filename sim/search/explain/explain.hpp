@@ -22,10 +22,11 @@ enum class Effect : std::uint8_t {
   other_failure,    ///< the run now fails for another reason
   nobody_acquires,  ///< no credit: a lock is no longer acquired at all
   fault_missed,     ///< no credit: a fault is not triggered, or no longer strikes the holder
+  not_exercised,    ///< no credit: the run lacks what a check needs, such as fencing tokens
   coincidental,     ///< no credit: it only shifts the timing, or adds nodes that the faults spare
   postponed,        ///< no credit: the same failure comes after the original end of the run
   check_too_early,  ///< no credit: the same pause between the last check and the write still corrupts the data
-  work_not_done,    ///< no credit: holders abandon their work instead
+  work_not_done,    ///< no credit: holders abandon their work instead, or the store takes none of it
   still_fails
 };
 /// The enumerator's name, and the same for people: "no violation".
@@ -52,6 +53,7 @@ struct Experiment {
   bool has_other_timing = false;           ///< `changes` go on with the schedule in which that search saw it fail
   CheckSet violated_in_search{};           ///< in any run of that search
   std::optional<Mechanism> other_cause{};  ///< of the failure in that schedule, if it is not the explained one
+  bool rejects_equal_token = false;        ///< its good result rests on a store that does more than compare tokens
 };
 
 /// What a threshold is a value of. It is counted in whole steps: 1 us, 1 ppm, or a factor of 0.001.

@@ -22,10 +22,11 @@ constexpr EffectWords effect_words[] = {
     {"other_failure", "fails in another way"},
     {"nobody_acquires", "inconclusive, nobody acquires the lock"},
     {"fault_missed", "inconclusive, the scenario's fault is no longer triggered, or misses the holder"},
+    {"not_exercised", "inconclusive, a check is no longer exercised"},
     {"coincidental", "inconclusive, it avoids only this schedule, not the cause"},
     {"postponed", "fails later, in a longer run"},
     {"check_too_early", "fails if the pause comes between check and write"},
-    {"work_not_done", "no remedy, the work is abandoned"},
+    {"work_not_done", "no remedy, the work is not done"},
     {"still_fails", "still fails"},
 };
 static_assert(std::size(effect_words) == static_cast<std::size_t>(Effect::still_fails) + 1);
@@ -72,6 +73,7 @@ class Improvements {
  public:
   /// `watches_all`: its search looked for every check, not only for those of the failure.
   void add(const Experiment& experiment, std::string clause, bool watches_all) {
+    if (experiment.rejects_equal_token) clause += " (only if the store also rejects an equal token)";
     const CheckSet left = experiment.violated | experiment.violated_in_search;
     const std::string_view claim = left.none() && watches_all                 ? "No failure was found"
                                    : left.none()                              ? "This failure was not found"
@@ -300,6 +302,7 @@ Json to_json(const Explanation& explanation, const std::string& run_command) {
                {"effect", name_of(experiment.effect)},
                {"violated", check_names(experiment.violated)},
                {"command", command_of(experiment, run_command)}};
+    if (experiment.rejects_equal_token) entry["rejects_equal_token"] = true;
     if (experiment.scope) entry["searched"] = to_json(*experiment.scope);
     return entry;
   };

@@ -52,6 +52,24 @@ void flag_updates(Json& steps, const std::string& kind, const std::string& flag,
   }
 }
 
+/// Moves each release behind the writes that follow it before the client's next acquire.
+void release_after_writes(Json& steps) {
+  Json edited = Json::array(), releases = Json::array();
+  const auto add_releases = [&] {
+    edited.insert(edited.end(), releases.begin(), releases.end());
+    releases.clear();
+  };
+  const auto writes = [](const Json& step) { return step.contains("write") || step.contains("take"); };
+  const auto decides = [&](const Json& step) { return writes(step) || step.contains("acquire") || step.contains("loop"); };
+  for (auto step = steps.begin(); step != steps.end(); ++step) {
+    if (const auto next = std::find_if(step, steps.end(), decides); next == steps.end() || !writes(*next)) add_releases();
+    if (step->contains("loop")) release_after_writes((*step)["loop"]);
+    (step->contains("release") ? releases : edited).push_back(*step);
+  }
+  add_releases();
+  steps = std::move(edited);
+}
+
 class RemedyList {
  public:
   RemedyList(const Scenario& scenario, const Json& source, const Failure& failure)
@@ -64,7 +82,10 @@ class RemedyList {
   std::vector<std::vector<Experiment>> take() {
     if (is({Mechanism::uncaught_exception})) return {};  // no setting catches an exception
     if (corrupts_data(failure_.checks)) add_fencing();
-    if (is({Mechanism::unprotected_access})) add_atomic_updates();
+    if (is({Mechanism::unprotected_access})) {
+      add_edit("with the release after the last write", release_after_writes);
+      add_atomic_updates();
+    }
     if (algorithm_.uses("ttl")) add_ttl();
     if (!is_liveness(failure_.check)) add_holder_remedies();
     add_lock_remedies();
@@ -113,21 +134,29 @@ class RemedyList {
     remedies_.back().push_back({"with fencing tokens checked on reads and writes", changes});
   }
 
+  /// Applies `edit` to the steps of every client.
+  template <class Edit>
+  void add_edit(std::string what, Edit edit) {
+    Changes changes;
+    for (const std::string& client : client_pointers(source_)) {
+      const Json::json_pointer does(client + "/does");
+      if (!source_.contains(does)) continue;
+      Json steps = source_.at(does);
+      edit(steps);
+      if (steps != source_.at(does)) changes.push_back({client + "/does", steps});
+    }
+    if (!changes.empty()) add(std::move(what), changes);
+  }
+
   void add_atomic_updates() {
     const auto add_flag = [this](std::string what, const std::string& kind, const std::string& flag) {
-      Changes changes;
-      for (const std::string& client : client_pointers(source_)) {
-        const Json::json_pointer does(client + "/does");
-        if (!source_.contains(does)) continue;
-        Json steps = source_.at(does);
+      add_edit(std::move(what), [&](Json& steps) {
         std::set<Json> read;
         flag_updates(steps, kind, flag, read);
-        if (steps != source_.at(does)) changes.push_back({client + "/does", steps});
-      }
-      if (!changes.empty()) add(std::move(what), changes);
+      });
     };
     add_flag("with an atomic decrement", "take", "atomic");
-    add_flag("with compare-and-set writes", "write", "if_version");
+    add_flag("with compare-and-set writes (your program must retry a rejected one)", "write", "if_version");
   }
 
   /// Short enough that a lock which expires after it is not reported as unavailable.
@@ -168,7 +197,7 @@ class RemedyList {
   /// too.
   void add_siblings() {
     // What a user's lock promises shows only in a run.
-    bool has_tokens = false;
+    bool has_tokens = algorithm_.has_tokens;
     if (algorithm_.terms_are_declared)
       for (const Run done = run(scenario_); const Acquisition& one : done.history.acquisitions()) {
         if (one.others_max > 0) return;

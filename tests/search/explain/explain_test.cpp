@@ -5,6 +5,7 @@
 #include "scenarios.hpp"
 #include "sim/program/common/command_line.hpp"
 #include "sim/program/common/commands.hpp"
+#include "sim/search/explain/experiment.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::testing {
@@ -275,6 +276,33 @@ TEST_CASE("shrink and explain select a failure, and tell no failure from bad inp
     CHECK(status_of({command, "gc-pause", "--with", "/faults=[]"}, out) == 1);
     CHECK(status_of({command, "gc-pause", "--check", "nonsense"}, out) == 2);
   }
+}
+
+TEST_CASE("a store that rejects every write is no remedy for a write after the release") {
+  const Explanation explanation = explained(two_writers(R"({"duration": "10s", "clients": null, "populations": {"w": {
+    "count": 2, "does": [{"acquire": "l"}, {"read": "d"}, {"release": "l"}, {"work": "500ms"}, {"write": "d"}]}}})",
+                                                        ""));
+  for (const Experiment& remedy : explanation.remedies)
+    if (remedy.what.find("fencing") != std::string::npos) CHECK_FALSE(helps(remedy.effect));
+  CHECK(effect_of(explanation, "release after the last write") == "no_violation");
+}
+
+TEST_CASE("a lock without tokens is no remedy for tokens out of order") {
+  const Scenario scenario = two_writers(R"({"duration": "20s", "algorithm": {"name": "redisson-fenced-lock"},
+    "storage": {"checks_fencing_token": true}, "clients": {"b": {"starts": "9s"}}})",
+                                        R"({"at": "8s", "restart": "n1"})");
+  const Failure failure = worst_failure(scenario);
+  REQUIRE(failure.check == Check::token_order);
+  CHECK(effect_of(explained(scenario), "with the lock set-token") == "still_fails");
+  const ExplainOptions options;
+  Experimenter lab(scenario, failure, options);
+  CHECK(name_of(lab.challenge({"", {{"/algorithm", "set-token"}}}).value().effect) == "not_exercised");
+}
+
+TEST_CASE("fencing that helps only by rejecting an equal token says so") {
+  const Explanation explanation =
+      explained(two_writers(R"({"duration": "20s"})", R"({"at": "2s", "restart": "n1"})"), explore::fixed_timing);
+  CHECK(summary_of(explanation).find("only if the store also rejects an equal token") != std::string::npos);
 }
 
 }  // namespace
