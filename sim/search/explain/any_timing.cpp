@@ -188,7 +188,7 @@ bool TimingSearch::is_same(const Failure& found) const {
 }
 
 bool TimingSearch::still_fails(const Failure& found, const Scenario& scenario) const {
-  return is_same(found) && (!corrupts_data(failure_.checks) || harms_data(found.checks, scenario));
+  return is_same(found) && (!lab_.has_lost_data() || harms_data(found.checks, scenario));
 }
 
 std::vector<Change> TimingSearch::changes_for(std::vector<Change> changes, const Scenario& found) const {
@@ -236,6 +236,9 @@ const std::vector<Failure>& TimingSearch::unchanged_failures() {
   std::vector<Failure>& failures = unchanged_failures_.emplace();
   for (const auto& [failure, scenario] : search(scenario_, {}).failures) {
     failures.push_back(failure);
+    if (!data_loss_ && corrupts_data(failure.checks))
+      if (const std::optional<Run> done = lab_.try_run(scenario); done && harm_of(done->violations) == Harm::data)
+        data_loss_ = failure;
     if (needed_.size() > 1 && failure.mechanism != failure_.mechanism &&
         faults_needed_for(failure.mechanism, scenario) < needed_.size())
       independent_.insert(failure.mechanism);
@@ -244,11 +247,10 @@ const std::vector<Failure>& TimingSearch::unchanged_failures() {
 }
 
 std::optional<Failure> TimingSearch::worse_failure() {
-  if (!is_possible() || scenario_.stores.empty() || corrupts_data(violated_checks(lab_.baseline())))
+  if (!is_possible() || scenario_.stores.empty() || harm_of(lab_.baseline().violations) == Harm::data)
     return std::nullopt;
-  for (const Failure& failure : unchanged_failures())
-    if (corrupts_data(failure.checks)) return failure;
-  return std::nullopt;
+  unchanged_failures();
+  return data_loss_;
 }
 
 void TimingSearch::examine(Experiment& remedy) {

@@ -67,6 +67,7 @@ class TimingSearch {
   Experimenter& lab_;
   std::vector<std::size_t> needed_;
   std::optional<std::vector<Failure>> unchanged_failures_;
+  std::optional<Failure> data_loss_;  // the first of those whose run loses data
   /// Other causes that fewer of the faults bring about. They say nothing about where this failure begins.
   std::set<Mechanism> independent_;
   CheckSet watched_;  // by the threshold that is examined

@@ -127,6 +127,10 @@ std::optional<Run> Experimenter::try_run(const Scenario& scenario) {
   }
 }
 
+bool Experimenter::has_lost_data() const {
+  return corrupts_data(failure_.checks) && harm_of(baseline_.violations) == Harm::data;
+}
+
 bool Experimenter::is_other_original(const Failure& failure) const {
   if (has_breach_ && (failure.checks & failure_.checks).any()) return false;
   return failure.mechanism != failure_.mechanism &&
@@ -153,7 +157,7 @@ Effect Experimenter::effect_in(const Run& run) const {
   if (failures.empty()) return Effect::no_violation;
   if (std::all_of(failures.begin(), failures.end(), [this](const Failure& one) { return is_other_original(one); }))
     return Effect::others_remain;
-  if (corrupts_data(failure_.checks) && !corrupts_data(violated_checks(run))) return Effect::data_intact;
+  if (has_lost_data() && !corrupts_data(violated_checks(run))) return Effect::data_intact;
   const bool is_same = std::any_of(failures.begin(), failures.end(), [this](const Failure& one) {
     return (has_breach_ || one.mechanism == failure_.mechanism) && (one.checks & failure_.checks).any();
   });

@@ -16,6 +16,8 @@ class Experimenter {
   bool is_stopped() const { return is_stopped_; }
   /// Asks the caller.
   bool should_stop() { return is_stopped_ = is_stopped_ || (options_.should_stop && options_.should_stop()); }
+  /// By the failure that is explained. A stale write alone need not lose any.
+  bool has_lost_data() const;
   /// Whether the unchanged run has this failure beside the one that is explained.
   bool is_other_original(const Failure& failure) const;
 
