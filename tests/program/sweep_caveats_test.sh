@@ -76,3 +76,9 @@ status 0 "$lockstep" sweep busy.json --strict --with '/faults=[{"at": "9s", "pau
 write '{"never": ["two_holders"]}'
 status 0 "$lockstep" sweep busy.json --strict
 has_caveat ignored_expectation:mutual_exclusion 'never two holders' --with '/faults=[{"at": "5s", "pause": "w-1", "for": "5s"}]'
+
+# A result that may rest on the rejection of equal tokens says so.
+status 0 "$lockstep" sweep redisson-equal-tokens --runs 2
+says out accepts_equal_tokens
+status 0 "$lockstep" sweep redisson-equal-tokens --runs 2 --with /storage/accepts_equal_tokens=true --json
+! grep -q 'rejects an equal' out || fail "the note is about another store: $(cat out)"

@@ -232,6 +232,12 @@ std::vector<std::string> notes_of(const SweepReport& report, std::span<const Mea
       remarks.add(
           fmt::format("the given {} {} not apply.", fmt::join(settings, " and "), settings.size() == 1 ? "does" : "do"),
           i);
+    const auto rejects_equal = [](const StoreSpec& one) { return one.checks_fencing_token && !one.accepts_equal_tokens; };
+    if (report.figures[i].checks[static_cast<std::size_t>(Check::token_order)].runs > 0 &&
+        std::any_of(point.scenario.stores.begin(), point.scenario.stores.end(), rejects_equal))
+      remarks.add(R"(tokens were out of order, and this store also rejects an equal one. If yours rejects only lower )"
+                  R"(ones, set "accepts_equal_tokens".)",
+                  i);
     for (const Measure& measure : measures) {
       if (!measure.is_check || report.figures[i].runs == 0) continue;
       if (const std::string why = why_not_exercised(report, i, measure.index); !why.empty())
