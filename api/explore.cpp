@@ -78,8 +78,7 @@ ExploreResult Simulation::explore(const ExploreSettings& settings) const {
   explore::Report report{.search = search, .folder = settings.out};
   report.is_interrupted = callbacks.was_cancelled();
   const analysis::Verdict verdict = report.verdict();
-  ExploreResult result{.passed = verdict.passed(),
-                       .complete = found.is_complete(settings.max_faults),
+  ExploreResult result{.complete = found.is_complete(settings.max_faults),
                        .not_exercised = api::not_exercised(verdict),
                        .reference = found.reference};
   for (const explore::Finding& finding : found.findings) {
@@ -103,7 +102,8 @@ ExploreResult Simulation::explore(const ExploreSettings& settings) const {
     result.errors.push_back(found.incidents[i].what);
   }
   result.cancelled = callbacks.was_cancelled();
-  result.passed &= !result.cancelled;
+  result.verdict = result.cancelled ? std::max(verdict.result, TestResult::not_tested) : verdict.result;
+  result.passed = result.verdict == TestResult::held;
   result.report = report_text(report, result);
   return result;
 }

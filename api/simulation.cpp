@@ -11,13 +11,15 @@
 #include "sim/analysis/caveats.hpp"
 #include "sim/analysis/progress.hpp"
 #include "sim/kernel/defect.hpp"
+#include "sim/report/changed_run.hpp"
 #include "sim/report/report.hpp"
 #include "sim/scenario/batch.hpp"
 #include "sim/scenario/cost/costs.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
-#include "sim/sweep/engine/probability.hpp"
+#include "sim/sweep/engine/experiment.hpp"
+#include "sim/sweep/experiment/whole_file.hpp"
 
 namespace lockstep {
 namespace {
@@ -66,6 +68,13 @@ Caveats api::unintended(const std::vector<analysis::Caveat>& caveats) {
     if (one.subjects.empty()) named.emplace(name_of(one.kind), one.text);
     for (const std::string& subject : one.subjects) named.emplace(declaration_of({one.kind, subject}), one.text);
   }
+  return named;
+}
+
+Caveats api::caveats_in(const analysis::TestVerdict& verdict) {
+  Caveats named;
+  for (const analysis::TestCase& one : verdict.cases)
+    for (const IntendedCaveat& declaration : one.declarations) named.emplace(declaration_of(declaration), one.message);
   return named;
 }
 
@@ -126,21 +135,26 @@ RunResult Simulation::run(std::optional<std::uint64_t> seed) const {
   const cost::Query query = cost::query_of(scenario());
   Run done = lockstep::run(scenario(), {.seed = seed, .costs = &query});
   Summary summary = summarise_with_cause(scenario(), done);
-  // A probability takes many runs, which a loop over seeds must not repeat.
+  // A probability or an experiment takes many runs, which a loop over seeds must not repeat.
   if (!seed)
-    for (JudgedExpectation& one : judge_probabilities(
-             scenario(), {}, default_jobs(), [] { return false; }, summary.caveats))
-      summary.expectations.push_back(std::move(one));
+    experiment::add_many_runs(summary, scenario(),
+                              {.values = has_experiment(source_->json) ? source_->unchanged : Json(),
+                               .changes = source_->changes,
+                               .jobs = default_jobs()});
+  if (!source_->changes.empty() && lacks_expected_violation(summary))
+    excuse_removed_violations(summary, scenario(), done,
+                              *read_scenario_json(source_->unchanged, source_->file, source_->base_directory).scenario);
   const std::string blocked = summary.verdict.passed() ? api::no_progress_text(scenario()) : "";
   std::map<std::string, double> metrics;
   for (const Metric& metric : summary.numbers) metrics.emplace(metric.name, metric.number());
-  return {.passed = summary.verdict.passed() && blocked.empty() && done.late_overlaps() == 0,
+  return {.passed = summary.verdict.passed() && blocked.empty(),
           .meets_expectations = summary.ok(),
           .report = blocked + full_report(api::plain_console(), summary, {.is_changed = !source_->changes.empty()}),
           .run = std::move(done),
           .not_exercised = api::not_exercised(summary.verdict),
-          .caveats = api::unintended(summary.caveats),
-          .metrics = std::move(metrics)};
+          .caveats = api::caveats_in(summary.test_verdict()),
+          .metrics = std::move(metrics),
+          .verdict = summary.test_verdict().result};
 }
 
 }  // namespace lockstep

@@ -3,6 +3,7 @@
 
 #include <lockstep/lockstep.hpp>
 
+#include "sim/analysis/test_verdict.hpp"
 #include "sim/analysis/verdict.hpp"
 #include "sim/report/console.hpp"
 #include "sim/scenario/variation.hpp"
@@ -30,6 +31,7 @@ std::size_t threads_for(std::size_t jobs, std::vector<std::string>& problems);
 std::map<std::string, std::string> not_exercised(const analysis::Verdict& verdict);
 
 Caveats unintended(const std::vector<analysis::Caveat>& caveats);
+Caveats caveats_in(const analysis::TestVerdict& verdict);
 
 /// A line for a report if the lock blocks its clients without a fault; otherwise empty.
 std::string no_progress_text(const Scenario& scenario);

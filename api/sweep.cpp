@@ -8,6 +8,7 @@
 #include "sim/sweep/engine/seeds.hpp"
 #include "sim/sweep/experiment/caveats.hpp"
 #include "sim/sweep/experiment/results.hpp"
+#include "sim/sweep/experiment/whole_file.hpp"
 #include "sim/sweep/report/experiment_page.hpp"
 #include "sim/sweep/report/table.hpp"
 
@@ -78,6 +79,8 @@ SweepResult Simulation::sweep(const SweepSettings& settings) const {
   if (cancelled)
     report.incomplete =
         fmt::format("Incomplete: cancelled after {} of {} runs.", schedule.runs_done(), schedule.runs_planned());
+  experiment::add_own_run(report, jobs, [cancelled] { return cancelled; });
+  const analysis::TestVerdict test = experiment::test_verdict(report);
   const analysis::Verdict verdict = report.verdict();
   std::string blocked;
   for (const SweepPoint& point : made.points)
@@ -86,15 +89,10 @@ SweepResult Simulation::sweep(const SweepSettings& settings) const {
   SweepResult result{
       .report = blocked + (plan.is_experiment() ? experiment_page(console, report) : sweep_page(console, report)),
       .not_exercised = api::not_exercised(verdict),
-      .meets_expectations = !cancelled,
-      .caveats = api::unintended(experiment::caveats_of(report)),
-      .cancelled = cancelled};
-  for (const experiment::Judged& one : experiment::judge(report)) {
-    if (one.fails(false))
-      result.meets_expectations = false;
-    else if (one.fails(true))
-      result.caveats.emplace(declaration_of(one.caveat), one.text + ": " + one.found);
-  }
+      .caveats = api::caveats_in(test),
+      .cancelled = cancelled,
+      .verdict = cancelled ? std::max(test.result, TestResult::not_tested) : test.result};
+  result.meets_expectations = result.verdict == TestResult::held;
   result.passed = verdict.passed() && blocked.empty() && result.meets_expectations;
   const std::vector<std::vector<analysis::Caveat>> caveats = experiment::caveats_by_point(report);
   for (std::size_t i = 0; i < made.points.size(); ++i)

@@ -14,6 +14,7 @@
 #include <type_traits>
 #include <vector>
 
+#include "sim/analysis/verdict.hpp"
 #include "sim/lock/lock.hpp"
 #include "sim/lock/options.hpp"
 #include "sim/report/interval.hpp"
@@ -88,9 +89,12 @@ using NotExercised = std::map<std::string, std::string>;
 /// key is the name that would declare it, such as "idle_fault:crash n3".
 using Caveats = std::map<std::string, std::string>;
 
+/// Whether a file's expectations `held`, `failed`, or were `not_tested`: exit status 0, 1 or 2 of the command line.
+using TestResult = analysis::TestResult;
+
 struct RunResult {
   bool passed = false;              ///< no check was violated
-  bool meets_expectations = false;  ///< the scenario's "expect" holds; its probabilities count only without a seed
+  bool meets_expectations = false;  ///< `verdict` is `held`
   std::string report;               ///< as `lockstep run` prints it
   Run run;                          ///< trace, history and violations
   NotExercised not_exercised{};
@@ -98,6 +102,7 @@ struct RunResult {
   /// By name, as `lockstep list metrics` has them: times in ns, and shares from 0 to 1. Other percentiles and deadlines
   /// are there if the scenario expects something of them.
   std::map<std::string, double> metrics{};
+  TestResult verdict = TestResult::held;  ///< its probabilities and its experiment count only without a seed
 };
 
 struct WorkDone {
@@ -142,9 +147,10 @@ struct SweepResult {
   std::string report;         ///< as `lockstep sweep` prints it
   std::vector<Point> points;  ///< the last of `vary` varies fastest
   NotExercised not_exercised{};
-  bool meets_expectations = false;  ///< those of the scenario's "experiment" hold, if it has any
-  Caveats caveats{};                ///< of all points
-  bool cancelled = false;           ///< then it has neither passed nor met its expectations
+  bool meets_expectations = false;        ///< `verdict` is `held`
+  Caveats caveats{};                      ///< of all points
+  bool cancelled = false;                 ///< then it has neither passed nor met its expectations
+  TestResult verdict = TestResult::held;  ///< as for `lockstep sweep`
 };
 
 struct ExploreSettings {
@@ -175,15 +181,16 @@ struct ExploreResult {
     std::string broken{};      ///< how it did
   };
 
-  bool passed = false;    ///< no counterexample and no error, in a search that began and exercised its checks
+  bool passed = false;    ///< `verdict` is `held`: no counterexample, in a search that exercised its checks
   bool complete = false;  ///< every run with up to `max_faults` faults has a verdict
   std::string report;
   std::vector<Counterexample>
       counterexamples;              ///< one for each cause: the lock's own, then shared ones; smallest first
   std::vector<std::string> errors;  ///< of the first runs with a fault that have no verdict
   NotExercised not_exercised{};
-  std::string reference{};  ///< "contract", or the lock of `against`; empty: every failure counts
-  bool cancelled = false;   ///< then it has not passed
+  std::string reference{};                ///< "contract", or the lock of `against`; empty: every failure counts
+  bool cancelled = false;                 ///< then it has not passed
+  TestResult verdict = TestResult::held;  ///< `not_tested` if it found nothing, but did not complete its single faults
 };
 
 /// A validated scenario. Immutable, cheap to copy, and usable from several threads.

@@ -13,6 +13,7 @@ void add_counted(CountedCaveat& sum, const CountedCaveat& other) {
     sum.text = other.text;
   }
   sum.runs += other.runs;
+  sum.duration_needed = std::max(sum.duration_needed, other.duration_needed);
   sum.subjects.insert(other.subjects.begin(), other.subjects.end());
 }
 
@@ -32,6 +33,7 @@ void CaveatEvidence::merge(const CaveatEvidence& other) {
   std::erase_if(common, [this](const CountedCaveat& one) { return one.runs < runs; });
 
   add_counted(outages, other.outages);
+  if (other.queue_grows) queue_grows = other.queue_grows;
   for (const auto names : {&PartUse::reached, &PartUse::asked, &PartUse::written, &PartUse::fenced})
     (use.*names).insert((other.use.*names).begin(), (other.use.*names).end());
   use.has_token |= other.use.has_token;

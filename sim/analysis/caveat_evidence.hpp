@@ -3,6 +3,7 @@
 // declares.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -38,6 +39,7 @@ struct CountedCaveat {
   std::uint64_t runs = 0;
   std::uint64_t first = 0;  ///< the replication that `text` is about
   std::string text{};
+  Duration duration_needed{0};  ///< the longest of those runs: see Caveat
 
   friend bool operator==(const CountedCaveat&, const CountedCaveat&) = default;
 };
@@ -49,6 +51,7 @@ struct CaveatEvidence {
   PartUse use;
   std::vector<CountedCaveat> common;  ///< the kinds that every run has
   CountedCaveat outages;              ///< its subjects are the clients that wanted the lock
+  std::optional<bool> queue_grows{};  ///< in the first run, when that is made longer; nothing: not tested
 
   void merge(const CaveatEvidence& other);
   friend bool operator==(const CaveatEvidence&, const CaveatEvidence&) = default;

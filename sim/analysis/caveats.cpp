@@ -89,9 +89,11 @@ class CaveatFinder {
   void add_effects(const std::vector<FaultEffect>& effects) {
     Faults idle, untested;
     for (std::size_t i = 0; i < effects.size(); ++i) {
-      if (effects[i] == FaultEffect::late)
+      if (effects[i] == FaultEffect::late) {
         add(CaveatKind::late_fault, scenario_.faults[i].name,
             fmt::format("fault {} began only after the clients were done", i + 1));
+        mark_untested(found_.back(), scenario_.faults[i], scenario_);
+      }
       if (effects[i] == FaultEffect::none) idle.push_back(i);
       if (effects[i] == FaultEffect::untested) untested.push_back(i);
     }
@@ -228,6 +230,12 @@ class CaveatFinder {
     }
     add_groups(CaveatKind::unfired_fault, unfired,
                [this](const Faults& group) { return fault_words(group) + " never fired"; });
+    const auto undeclared = std::find_if(unfired.begin(), unfired.end(), [this](std::size_t fault) {
+      return !is_declared(expect_, CaveatKind::unfired_fault, subject_of(fault));
+    });
+    for (Caveat& caveat : found_)
+      if (caveat.kind == CaveatKind::unfired_fault && !caveat.is_intended)
+        mark_untested(caveat, scenario_.faults[*undeclared], scenario_);
     add_groups(CaveatKind::held_message, holding, [this](const Faults& group) {
       const auto& ends = scenario_.faults[group[0]].groups;
       return fmt::format("a message from {} to {} is still held at the end", ends[0][0], ends[1][0]);
@@ -241,13 +249,22 @@ class CaveatFinder {
   std::vector<Caveat> found_;
 };
 
-/// Not a real run, one that an oracle has steered, or the beginning of a run, which has no count of events.
+}  // namespace
+
 bool is_repeatable(const Scenario& scenario, const Run& run) {
   return !run.is_real && run.choices.empty() && run.counters.events > 0 &&
          run.fault_begins.size() == scenario.faults.size();
 }
 
-}  // namespace
+void mark_untested(Caveat& caveat, const FaultSpec& fault, const Scenario& scenario) {
+  const bool is_late = caveat.kind == CaveatKind::late_fault;
+  caveat.voids_pass = !is_late || fault.kind != FaultKind::restart;  // it only ends another fault
+  caveat.remedy = fault.rate || fault.probability < 1 ? "Make it more likely, or test many seeds with \"probability\""
+                  : is_late                           ? "Move it to a time when a client is at work"
+                  : fault.at && fault.at->smallest() >= scenario.duration ? "Move it, or use a longer duration"
+                  : fault.when                                            ? "Make its \"when\" an event that occurs"
+                                                                          : "Give it a time at which its target exists";
+}
 
 bool is_declared(const Expectations& expect, CaveatKind kind, std::string_view subject) {
   return std::any_of(expect.caveats.begin(), expect.caveats.end(), [&](const IntendedCaveat& one) {
@@ -323,7 +340,8 @@ CaveatEvidence evidence_of(const Scenario& scenario, const Run& run, std::uint64
                           .runs = 1,
                           .use = use_of_parts(run)};
   if (const auto outage = final_outage(scenario, run, caveat_events_max))
-    evidence.outages = {CaveatKind::outage, outage->clients, 1, replication, outage->text};
+    evidence.outages = {CaveatKind::outage, outage->clients, 1, replication, outage->text, outage->duration_needed};
+  if (replication == 0) evidence.queue_grows = queue_grows_in_longer_run(scenario, run);
   if (earlier.runs > 0 && earlier.common.empty()) return evidence;
 
   const auto has = [](const CaveatEvidence& in, CaveatKind kind) {
@@ -359,6 +377,8 @@ bool needs_warning(const Caveat& caveat) {
 }
 
 const Caveat* opening_caveat(const std::vector<Caveat>& caveats, const Verdict& verdict) {
+  for (const Caveat& one : caveats)
+    if (one.kind == CaveatKind::ends_too_soon && one.duration_needed > 0s && !one.is_intended) return &one;
   for (const Check check : verdict.with(CheckStatus::violated))
     if (is_about_data(check) || check == Check::mutual_exclusion) return nullptr;
   for (const Caveat& one : caveats)

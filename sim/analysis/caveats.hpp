@@ -13,6 +13,12 @@ inline constexpr std::string_view no_grant = "no client acquired a lock";
 /// Some caveats take further runs. Those for each kind end after about this many events.
 inline constexpr std::uint64_t caveat_events_max = 20'000'000;
 
+/// Not a real run, one that an oracle has steered, or the beginning of a run, which has no count of events.
+bool is_repeatable(const Scenario& scenario, const Run& run);
+
+/// For a caveat of the kind unfired_fault or late_fault, about this fault and perhaps others.
+void mark_untested(Caveat& caveat, const FaultSpec& fault, const Scenario& scenario);
+
 bool is_declared(const Expectations& expect, CaveatKind kind, std::string_view subject = "");
 /// Whether the scenario says in any way that these clients end in an outage.
 bool expects_outage(const Expectations& expect, const std::set<std::string>& clients);
@@ -37,7 +43,8 @@ std::vector<Caveat> caveats_of_setup(const Scenario& scenario, const Expectation
 /// Whether it needs a sentence of its own, because the verdict's sentences do not have it.
 bool needs_warning(const Caveat& caveat);
 
-/// The one to say before the verdict, or nullptr: the run is too short to report a stuck lock, and shows nothing worse.
+/// The one to say before the verdict, or nullptr: the run has a violation after its end, or it is too short to report a
+/// stuck lock and shows nothing worse.
 const Caveat* opening_caveat(const std::vector<Caveat>& caveats, const Verdict& verdict);
 
 /// What would declare it in a file: "still_waiting:bob", "still_waiting:carol", with the quotes. For a crowd, its kind.

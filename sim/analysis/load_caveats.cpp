@@ -14,8 +14,39 @@
 
 namespace lockstep::analysis {
 
+std::optional<bool> queue_grows_in_longer_run(const Scenario& scenario, const Run& ended) try {
+  constexpr int times = 8;
+  constexpr std::uint64_t events_max = 2'000'000;  // a run with more is long enough to tell by itself
+  if (!has_endless_arrivals(scenario) || ended.counters.events > events_max / times ||
+      traced_length(scenario) < scenario.duration)
+    return std::nullopt;
+  // Waiters that retry make an overloaded run costly, so it ends once their number is beyond all chance.
+  std::int64_t started = 0, waiting = 0, waiting_at_end = 0;
+  bool has_grown = false;
+  const RunObserver until_grown = [&](const RunProgress& now) {
+    if (now.fact == nullptr) return WatchWord::go_on;
+    const FactKind kind = now.fact->kind;
+    started += kind == FactKind::acquire_started ? 1 : 0;
+    waiting += kind == FactKind::acquire_started ? 1 : kind == FactKind::granted || kind == FactKind::refused ? -1 : 0;
+    if (now.at <= ended.trace.end()) waiting_at_end = waiting;
+    has_grown = now.at.ns() > 2 * ended.trace.end().ns() && waiting > 2 * waiting_at_end &&
+                waiting * waiting > 6 * started + 100;
+    return has_grown ? WatchWord::give_up : WatchWord::go_on;
+  };
+  Scenario longer = scenario;
+  longer.duration = ended.trace.end().since_zero() * times;
+  const Run again = run(
+      longer, {.seed = ended.seed, .observers = {until_grown}, .events_max = 2 * events_max, .defers_digest = true});
+  if (has_grown) return true;
+  cost::Load load;
+  load.add(*cost::costs_of(again, longer, {}), again, longer);
+  return load.is_overloaded();
+} catch (const RunError&) {
+  return std::nullopt;
+}
+
 std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Expectations& expect, const cost::Load& load,
-                                    Duration length, bool needs_lasting_work) {
+                                    std::optional<bool> queue_grows, Duration length, bool needs_lasting_work) {
   std::vector<Caveat> caveats;
   const auto add = [&](CaveatKind kind, std::string text) -> Caveat& {
     return caveats.emplace_back(caveat_about(expect, kind, "", std::move(text)));
@@ -26,11 +57,16 @@ std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Expectations
     add(CaveatKind::overloaded,
         "the lock is overloaded: the queue keeps growing" +
             (is_one ? fmt::format(", to {} of {} acquires", load.waiting_at_end, load.acquires) : "") +
-            ", so a longer run has longer waits");
-  else if (load.is_overloaded())
+            ", so a longer run has longer waits")
+        .is_about_waits = true;
+  else if (queue_grows == true)
+    add(CaveatKind::overloaded, "the lock is overloaded: the queue keeps growing, so a longer run has longer waits")
+        .is_about_waits = true;
+  else if (!queue_grows && load.is_overloaded())
     add(CaveatKind::overloaded,
         "the queue is still growing when the runs end: the lock is overloaded, or the runs are too short for a steady "
-        "state");
+        "state")
+        .is_about_waits = true;
   else if (100 * load.queued > load.acquires)
     add(CaveatKind::client_limit,
         "over 1 % of the arrivals waited for a free client, so \"max_clients\" decides their waits. Raise it, unless "
@@ -95,15 +131,14 @@ void add_caveats_of_bound(const NumberExpectation& bound, const Scenario& scenar
   const auto add = [&](CaveatKind kind, const std::string& text) {
     if (!text.empty() &&
         std::none_of(caveats.begin(), caveats.end(), [&](const Caveat& one) { return one.text == text; }))
-      caveats.push_back(caveat_about(expect, kind, "", text));
+      caveats.emplace_back(caveat_about(expect, kind, "", text)).is_about_waits = kind == CaveatKind::ends_too_soon;
   };
   add(CaveatKind::biased_metric, bias_of(*cost, scenario, load));
   // Other clients that still wait have a caveat of their own.
   if (load.ended_in_outage > 0 &&
       (cost->kind == CostMetric::Kind::longest_outage || (cost->is_wait() && has_endless_arrivals(scenario))))
     add(CaveatKind::ends_too_soon,
-        "a run ends during its longest outage, so a limit on outages or waits may only seem to hold. Use a longer "
-        "duration");
+        "a run ends during its longest outage, so a limit on outages or waits may only seem to hold");
 }
 
 std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Run& run) {
@@ -118,7 +153,9 @@ std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Run& run) {
   const bool is_cut = run.costs == nullptr && costs->length == traced_length(scenario);
   if (!is_cut || costs->length == scenario.duration) load.add(*costs, run, scenario);
   std::vector<Caveat> caveats =
-      caveats_of_load(scenario, scenario.expect, load, is_cut ? scenario.duration : costs->length, asks_throughput);
+      caveats_of_load(scenario, scenario.expect, load,
+                      limits_cost && !load.is_overloaded() ? queue_grows_in_longer_run(scenario, run) : std::nullopt,
+                      is_cut ? scenario.duration : costs->length, asks_throughput);
   for (const NumberExpectation& bound : bounds) add_caveats_of_bound(bound, scenario, scenario.expect, load, caveats);
   return caveats;
 }

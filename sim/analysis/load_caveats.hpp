@@ -7,9 +7,13 @@
 
 namespace lockstep::analysis {
 
+/// A short run hides a queue that grows slowly, and chance can mimic one. Nothing: there are no arrivals without end,
+/// or the run is too large to repeat.
+std::optional<bool> queue_grows_in_longer_run(const Scenario& scenario, const Run& ended);
+
 /// `length`: of each run. `needs_lasting_work`: a metric is asked for that a workload's early end distorts.
 std::vector<Caveat> caveats_of_load(const Scenario& scenario, const Expectations& expect, const cost::Load& load,
-                                    Duration length, bool needs_lasting_work);
+                                    std::optional<bool> queue_grows, Duration length, bool needs_lasting_work);
 
 /// Why this cost looks better than the lock is; empty if nothing is known. It is a note on a figure, and a caveat of an
 /// expectation.

@@ -12,6 +12,7 @@
 #include "sim/analysis/progress.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/check/words.hpp"
+#include "sim/scenario/cost/costs.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
 
 namespace lockstep::analysis {
@@ -115,6 +116,10 @@ void exclude_unobserved(const Run& run, const Observations& observed, Verdict& v
 
 }  // namespace
 
+std::string_view name_of(TestResult result) {
+  return result == TestResult::held ? "held" : result == TestResult::failed ? "failed" : "not tested";
+}
+
 std::string_view name_of(CheckStatus status) {
   return status == CheckStatus::violated ? "violated" : status == CheckStatus::held ? "held" : "not_exercised";
 }
@@ -152,23 +157,25 @@ Verdict verdict_of(const Scenario& scenario, const Basis& basis) {
     one.is_relevant = basis.asked[i] || is_relevant(one.check, one.status, scenario);
   }
   if (basis.has_failure) {
-    verdict.result = Verdict::Result::fail;
+    verdict.result = TestResult::failed;
     return verdict;
   }
   verdict.reason = basis.gap;
   if (verdict.reason.empty() && basis.asked.any() && verdict.with(CheckStatus::held).empty())
     verdict.reason = basis.asked.count() == 1 ? "no run exercised this check" : "no run exercised these checks";
-  if (!verdict.reason.empty()) verdict.result = Verdict::Result::inconclusive;
+  if (!verdict.reason.empty()) verdict.result = TestResult::not_tested;
   if (basis.observed.lacks_grant()) verdict.caveats.emplace_back(no_grant);
   return verdict;
 }
 
 Verdict verdict_of(const Scenario& scenario, const Run& run) {
   if (const auto& failure = run.test_failure)
-    return {.result = Verdict::Result::fail, .conclusion = failure->headline, .brief_conclusion = failure->headline};
+    return {.result = TestResult::failed, .conclusion = failure->headline, .brief_conclusion = failure->headline};
   const Observations observed(run);
-  Verdict verdict = verdict_of(
-      scenario, Basis{.violated = violated_checks(run), .observed = observed, .has_failure = !run.violations.empty()});
+  CheckSet violated = violated_checks(run);
+  if (run.late_overlaps() > 0) violated.set(static_cast<std::size_t>(Check::mutual_exclusion));
+  Verdict verdict =
+      verdict_of(scenario, Basis{.violated = violated, .observed = observed, .has_failure = violated.any()});
   if (run.is_real) exclude_unobserved(run, observed, verdict);
   verdict.caveats.clear();
   for (Caveat& caveat : unfinished_in(scenario, run, observed)) verdict.caveats.push_back(std::move(caveat.text));
@@ -179,6 +186,10 @@ Verdict verdict_of(const Scenario& scenario, const Run& run) {
   Conclusion conclusion = conclusion_of(run.trace, run.violations, stuck_title, verdict.caveats);
   verdict.conclusion = std::move(conclusion.formal);
   verdict.brief_conclusion = std::move(conclusion.brief);
+  if (run.costs != nullptr && run.violations.empty())
+    verdict.conclusion = verdict.brief_conclusion =
+        fmt::format("No violation in the first {}{}.", words_of(run.trace.end()),
+                    run.late_overlaps() > 0 ? ", but two holders at " + words_of(run.costs->locks.first_overlap) : "");
   return verdict;
 }
 

@@ -1,4 +1,5 @@
-// The one place that says whether a run, a sweep or a search passes, and what that pass is worth.
+// Whether the checks of a run, a sweep or a search found anything, and which of them were exercised.
+// test_verdict.hpp says whether that is as a file expects.
 #pragma once
 
 #include <string>
@@ -8,6 +9,11 @@
 #include "sim/analysis/observations.hpp"
 
 namespace lockstep::analysis {
+
+/// From the best to the worst.
+enum class TestResult : std::uint8_t { held, not_tested, failed };
+/// "held", "not tested", "failed".
+std::string_view name_of(TestResult result);
 
 enum class CheckStatus : std::uint8_t { violated, held, not_exercised };
 std::string_view name_of(CheckStatus status);
@@ -36,20 +42,21 @@ struct Caveat {
   std::string text{};                   ///< a phrase
   bool is_intended = false;             ///< the scenario declares it for every subject, or its loops imply it
   Duration duration_needed{0};          ///< of an outage that the run is too short to report
+  bool voids_pass = false;              ///< with it, expectations that held were not tested
+  bool is_about_waits = false;          ///< it leaves a limit on waits or outages undecided
+  std::string remedy{};                 ///< a sentence
 };
 
 struct Verdict {
-  enum class Result : std::uint8_t { pass, fail, inconclusive };
-
-  Result result = Result::pass;
-  std::string reason;                ///< why it is inconclusive, as a phrase
+  TestResult result = TestResult::held;
+  std::string reason;                ///< why it is not tested, as a phrase
   std::vector<CheckVerdict> checks;  ///< those that count, in their usual order
   /// Phrases that limit a pass: "bob is still waiting for "job" at the end, after 29.5 s".
   std::vector<std::string> caveats;
   std::string conclusion;          ///< of one run: a sentence, with the caveats if nothing was violated
   std::string brief_conclusion{};  ///< the same, with checks by their titles
 
-  bool passed() const { return result == Result::pass; }
+  bool passed() const { return result == TestResult::held; }
   /// A pass without a caveat.
   bool is_clean() const { return passed() && caveats.empty(); }
   /// The relevant ones with this status.
@@ -58,7 +65,7 @@ struct Verdict {
   std::string not_exercised_text() const;
 };
 
-/// Of any number of runs. Inconclusive if they have a gap, or exercised none of the checks that were asked for.
+/// Of any number of runs. Not tested if they have a gap, or exercised none of the checks that were asked for.
 Verdict verdict_of(const Scenario& scenario, const Basis& basis);
 /// Of one run, from that run alone. See progress.hpp for what takes further runs.
 Verdict verdict_of(const Scenario& scenario, const Run& run);

@@ -6,12 +6,12 @@
 
 #include "sim/program/common/commands.hpp"
 #include "sim/sweep/engine/experiment.hpp"
-#include "sim/teach/exercise/exercise.hpp"
+#include "sim/teach/exercise/assessment.hpp"
 
 namespace lockstep {
 
-/// Returns warnings. Errors: RunError.
-using FaultModelCheck = std::vector<std::string> (*)(const grading::Exercise&);
+/// Errors: RunError.
+using FaultModelCheck = grading::ExerciseCheck (*)(const grading::Exercise&);
 
 using ExperimentPlanner = PlannedExperiment (*)(const Json& values, const std::string& file);
 

@@ -95,7 +95,7 @@ int check_course(const course::Course& course, const CommandContext& context) {
       faults += plain(assignment.name) + ": its starter passes\n";
     if (const auto exercise = grading::read_exercise(assignment.file).exercise;
         exercise && !exercise->fault_model.empty())
-      for (const std::string& doubt : grading::doubts_about_fault_model(*exercise))
+      for (const std::string& doubt : grading::doubts_about_fault_model(*exercise).sentences)
         faults += plain(assignment.name + ": " + doubt) + '\n';
     progress.show(++done);
   }

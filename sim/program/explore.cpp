@@ -26,6 +26,7 @@
 #include "sim/scenario/format/lua_file_name.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/program_name.hpp"
+#include "sim/search/explore/budget.hpp"
 #include "sim/search/explore/report.hpp"
 #include "sim/sweep/ranks/ranks.hpp"
 #include "sim/sweep/report/program_version.hpp"
@@ -42,12 +43,12 @@ constexpr const char* explore_examples =
     "  lockstep explore mine.json --max-faults 0                   only races, which need no fault\n"
     "  lockstep explore gc-pause --with '/faults=[]' --first       rediscover a scenario's fault\n"
     "\n"
-    "Exit status: 0 nothing found, 1 a violation or less than --require-complete, 2 bad input or no verdict,\n"
-    "3 a defect of the simulator.";
+    "Exit status: 0 nothing found, 1 a violation, 2 bad input or not tested, as when the budget ends before the\n"
+    "single faults are complete, 3 a defect of the simulator.";
 
 struct ExploreArguments {
   bool details = false;
-  std::string path, max_faults = "3", budget = "30s", jobs, shard, journal, out, junit, required = "0";
+  std::string path, max_faults = "3", budget, jobs, shard, journal, out, junit, required = "0";
   std::string against;
   TimingTexts timing;
   std::vector<std::string> faults, checks, merge;
@@ -123,10 +124,12 @@ class ExploreCommand {
     for (const std::string& problem : wrong) problems_.push_back("--" + problem);
     options_.counts_own_only = arguments_.own_only || is_lock_alone();
     options_.has_suite = arguments_.suite || is_lock_alone();
-    const Typed<Duration> budget = parse_typed_duration(arguments_.budget);
-    if (budget.value.value_or(0s) <= 0s)
-      problems_.push_back("--budget: " + (budget.value ? "expected more than zero" : budget.error));
-    budget_s_ = std::chrono::duration<double>(budget.value.value_or(0s)).count();
+    if (!arguments_.budget.empty()) {
+      const Typed<Duration> budget = parse_typed_duration(arguments_.budget);
+      if (budget.value.value_or(0s) <= 0s)
+        problems_.push_back("--budget: " + (budget.value ? "expected more than zero" : budget.error));
+      budget_s_ = std::chrono::duration<double>(budget.value.value_or(0s)).count();
+    }
     options_.max_faults = whole_number("--max-faults", arguments_.max_faults, 0, explore::faults_max);
     options_.required_faults = whole_number("--require-complete", arguments_.required, 0, options_.max_faults);
     options_.jobs = !arguments_.jobs.empty() ? whole_number("--jobs", arguments_.jobs, 1, 1024)
@@ -205,12 +208,13 @@ class ExploreCommand {
         });
 
     if (!lock_command().empty()) lockstep::run(*scenario);  // its start, which may compile, is not part of the budget
-    const Stopwatch stopwatch;
+    explore::Budget budget(budget_s_);
     Progress progress(console_.err, console_.err_is_terminal && is_first, 1, "s");
     explore::Options options = options_;
-    options.should_stop = [&] { return has_enough || stopwatch.seconds() >= budget_s_ || context_.is_interrupted(); };
+    options.should_stop = [&] { return has_enough || budget.is_spent() || context_.is_interrupted(); };
     options.progress = [&](const explore::Result& so_far) {
-      progress.show(static_cast<std::size_t>(stopwatch.seconds()), static_cast<std::size_t>(std::ceil(budget_s_)),
+      budget.note(so_far, options_);
+      progress.show(static_cast<std::size_t>(budget.seconds()), static_cast<std::size_t>(std::ceil(budget.limit_s())),
                     fmt::format(", {}, runs: {}, causes: {}",
                                 so_far.is_complete(1)   ? "pairs and triples"
                                 : so_far.is_complete(0) ? "single faults"
@@ -219,7 +223,7 @@ class ExploreCommand {
     };
     explore::Result result = explore::search(*scenario, options);
     result.is_cut_short &= !has_enough;
-    if (result.is_cut_short) seconds_until_stop_ = stopwatch.seconds();
+    if (result.is_cut_short) seconds_until_stop_ = budget.seconds();
     if (result.menu.empty()) {
       problems_.push_back("--faults: none of these fits the scenario: " + explore::menu_text(options_.menu));
       return std::nullopt;
@@ -252,11 +256,7 @@ class ExploreCommand {
     if (arguments_.json) console_.err << plain(fmt::format("{}", fmt::join(report.summary(), " "))) << "\n";
     console_.err << report.incidents_text();
     if (!result.incidents.empty() && result.incidents.front().is_defect) return defect;
-    const analysis::Verdict verdict = report.verdict();
-    if (verdict.passed()) return as_expected;
-    const bool falls_short =
-        options_.required_faults > 0 && result.incidents.empty() && !result.is_complete(options_.required_faults);
-    return verdict.result == analysis::Verdict::Result::fail || falls_short ? expectation_failed : bad_input;
+    return status_of(report.verdict().result);
   }
 
   const ExploreArguments& arguments_;
@@ -264,7 +264,7 @@ class ExploreCommand {
   Console console_;
   ParsedRunOptions run_;
   explore::Options options_;
-  double budget_s_ = 0;
+  std::optional<double> budget_s_;
   double seconds_until_stop_ = 0;
   std::vector<explore::Replay> replays_;
   std::vector<std::string> problems_;
@@ -297,8 +297,13 @@ Action add_explore(CLI::App& app, const CommandContext& context) {
       ->type_name("LOCK");
   command->add_flag("--own-only", arguments->own_only,
                     "Only a broken obligation, or a failure without a fault, gives status 1");
-  command->add_option("--budget", arguments->budget, "Stop after this much real time (default: 30s)")->type_name("T");
-  command->add_option("--require-complete", arguments->required, "Fail unless the search with N faults is complete")
+  command
+      ->add_option("--budget", arguments->budget,
+                   "Stop after this much real time (default: 30s, or up to 10min to complete the single faults)")
+      ->type_name("T");
+  command
+      ->add_option("--require-complete", arguments->required,
+                   "No pass unless the search with N faults is complete (default: 1)")
       ->type_name("N");
   command->add_flag("--details", arguments->details, "Also more findings, and all that was searched");
   command->add_flag("--first", arguments->first, "Stop at the first violation");

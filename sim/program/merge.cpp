@@ -8,6 +8,7 @@
 #include "sim/program/common/sweep_results.hpp"
 #include "sim/input/problem.hpp"
 #include "sim/report/output.hpp"
+#include "sim/scenario/batch.hpp"
 #include "sim/sweep/report/journal.hpp"
 #include "sim/sweep/report/stored_sweep.hpp"
 
@@ -79,10 +80,10 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
     if (!options.partial) return refuse(missing + ". Use --partial to report them anyway");
     report.incomplete = "Incomplete: " + missing + ".";
   }
+  SweepResults results(*options.output, false);
+  results.add(report, default_jobs(), context.is_interrupted);
   problem = publish(*options.output, report, console);
-  SweepResults results(*options.output);
-  results.add(report);
-  console.out << results.closing(plan->is_experiment());
+  console.out << results.closing();
   const ExitStatus status = results.finish(console);
   return problem ? refuse(*problem) : status;
 }

@@ -1,9 +1,10 @@
 // `lockstep run`: scenarios in, verdicts out.
+#include "sim/report/changed_run.hpp"
 #include "sim/report/output.hpp"
+#include "sim/report/test_cases.hpp"
 #include "sim/scenario/cost/costs.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/report/caveat_lines.hpp"
-#include "sim/scenario/format/experiment_keys.hpp"
 #include "sim/scenario/format/lessons.hpp"
 #include "sim/scenario/program_name.hpp"
 #include "sim/scenario/run.hpp"
@@ -25,6 +26,7 @@
 #include "sim/report/report.hpp"
 #include "sim/input/problem.hpp"
 #include "sim/scenario/batch.hpp"
+#include "sim/scenario/variant.hpp"
 #include "sim/teach/exercise/assessment.hpp"
 #include "sim/program/run.hpp"
 
@@ -39,9 +41,11 @@ constexpr const char* run_examples =
     "  lockstep run mine.json --seed 42 --until 5s  another seed, and only the first five seconds\n"
     "  lockstep run mine.json --trace mine.jsonl    every event of the run, for other tools\n"
     "  lockstep run --junit out.xml                 the expectations as test cases, for CI\n"
-    "  lockstep run my-scenarios/ --strict          also fail where a scenario may have tested nothing\n"
+    "  lockstep run my-scenarios/ --strict          also fail on every caveat\n"
     "\n"
-    "Exit status: 0 all as expected, 1 an expectation failed or --strict found a caveat, 2 bad input.";
+    "Exit status: 0 the expectations held, 1 one failed or --strict found a caveat, 2 they were not tested, or bad input.";
+
+using Status = analysis::TestCase::Status;
 
 struct RunCommandOptions {
   std::vector<std::string> paths;
@@ -72,15 +76,25 @@ struct StoppedScenario : RunError {
 /// Everything the threads read. They may outlive an interrupted command, so they own it together.
 struct Work {
   std::vector<Scenario> scenarios;
+  std::vector<Json> unchanged;  ///< the values of each file
+  std::vector<Change> changes;
   RunOptions options;
   std::optional<ExportFormat> format;
   ExportRun export_run = nullptr;  ///< if there is a format
-  std::size_t jobs_each = 1;  ///< threads for the many runs that a "probability" takes
-  ProbabilityJudge judge_probabilities = nullptr;
+  std::size_t jobs_each = 1;  ///< threads for the many runs of a probability or an experiment
+  ManyRunsJudge add_many_runs = nullptr;
   std::function<bool()> is_interrupted;
-  bool finds_cause = false, is_json = false, is_strict = false;
+  bool finds_cause = false, is_json = false;
+  analysis::TestRules rules;
   std::optional<Json> values;  ///< of the one scenario of a full report, with the changes of --with
   mutable std::atomic<std::size_t> simulated_s{0};  ///< of a run that has outgrown its trace
+  mutable std::atomic<std::size_t> runs_done{0}, runs_planned{0};  ///< of an experiment
+
+  bool has_experiment(std::size_t i) const {
+    return unchanged[i].contains("experiment") && std::none_of(changes.begin(), changes.end(), [](const Change& one) {
+      return one.pointer == variant_pointer || (one.pointer == "/experiment" && one.value.is_null());
+    });
+  }
 
   void apply_exercise(const Scenario& scenario, const Run& run, FinishedRun& finished) const {
     const bool is_changed = !options.changes.empty();
@@ -104,12 +118,16 @@ struct Work {
     if (is_json && !run.violations.empty()) add_cause(finished.summary, scenario, run);
     if (values) apply_exercise(scenario, run, finished);
     if (format) finished.exported = export_run(scenario, run, *format, picture::Occasion::page);
-    if (judge_probabilities != nullptr)
-      for (JudgedExpectation& judged : judge_probabilities(scenario, options, jobs_each, is_interrupted, finished.summary.caveats))
-        finished.summary.expectations.push_back(std::move(judged));
-    if (is_strict && finished.summary.expectations.empty() && !ignores_experiment(finished.summary))
-      finished.summary.caveats.push_back(
-          analysis::caveat_about(scenario.expect, CaveatKind::no_expectation, "", "it expects nothing, so no violation makes it fail"));
+    const auto progress = [this](std::uint64_t done, std::uint64_t planned) {
+      runs_done = static_cast<std::size_t>(done);
+      runs_planned = static_cast<std::size_t>(planned);
+    };
+    if (add_many_runs != nullptr)
+      add_many_runs(finished.summary, scenario, {has_experiment(i) ? unchanged[i] : Json(), changes, options, jobs_each, is_interrupted, progress});
+    if (!changes.empty() && lacks_expected_violation(finished.summary))
+      if (const ReadResult read = read_scenario_json(unchanged[i], scenario.file, directory_of(scenario.file)); read.scenario)
+        excuse_removed_violations(finished.summary, scenario, run, *read.scenario);
+    finished.summary.rules = rules;
     finished.summary.wall_s = stopwatch.seconds();
     return finished;
   } catch (const RunError& error) {
@@ -120,8 +138,8 @@ struct Work {
 /// The scenario that the closing hint speaks of: one that failed or has a caveat, or else one in which something broke.
 class Hint {
  public:
-  void consider(const Summary& summary) {
-    const int interest = !summary.ok() ? 4 : !unintended_caveats(summary).empty() ? 3 : !summary.violations.empty() ? 2 : 1;
+  void consider(const Summary& summary, const analysis::TestVerdict& verdict) {
+    const int interest = verdict.result != analysis::TestResult::held ? 3 + static_cast<int>(verdict.result) : verdict.has(Status::note) ? 3 : !summary.violations.empty() ? 2 : 1;
     if (interest <= interest_) return;
     interest_ = interest;
     file_ = shell_word(summary.file.starts_with('-') ? "./" + summary.file : summary.file);
@@ -154,24 +172,20 @@ class Printer {
   }
 
   void print(Summary summary, const std::optional<Judgement>& by_exercise) {
-    ++printed_;
-    summary.is_strict = options_.strict;
-    const bool has_caveat = !unintended_caveats(summary).empty();
-    if (has_caveat) ++with_caveats_;
-    // Who mends a lock has done well, whatever the story expects. For a machine its expectations count.
-    const bool is_for_people = full_page_ && !options_.json && !options_.quiet && options_.junit.empty() &&
-                               options_.annotations.empty();
-    const bool is_mended =
-        is_for_people && report_.is_changed && summary.judgement.result == Judgement::Result::mended;
-    if (summary.ok() || (is_mended && !(options_.strict && has_caveat))) ++as_expected_;
+    const analysis::TestVerdict verdict = summary.test_verdict();
+    results_.push_back(verdict.result);
+    if (verdict.has(Status::note)) ++with_caveats_;
     if (by_exercise) summary.judgement = *by_exercise;
-    for (std::string& sentence : failures_of(summary)) failures_.push_back(std::move(sentence));
+    for (const analysis::TestCase& one : verdict.cases) {
+      if (one.status == Status::passed) continue;
+      (one.status == Status::note ? caveats_ : failures_)
+          .push_back(plain(summary.name + (one.status == Status::not_tested ? ": not tested: " : ": ") + one.line()) +
+                     (one.command.empty() ? "" : "\n  " + plain(one.command)));
+      can_declare_ |= !one.declarations.empty();
+    }
     for (const analysis::Caveat& caveat : summary.caveats)
-      if (!caveat.is_intended || options_.details)
-        (options_.strict && !caveat.is_intended ? failures_ : caveats_).push_back(plain(summary.name + ": " + caveat_line(caveat)));
-    if (ignores_experiment(summary))
-      caveats_.push_back(plain(fmt::format("{}: {}", summary.name, experiment_note)));
-    hint_.consider(summary);
+      if (caveat.is_intended && options_.details) caveats_.push_back(plain(summary.name + ": " + caveat.text + " (intended)"));
+    hint_.consider(summary, verdict);
     if (options_.json) {
       console_.out << json_line(summary, report_) << "\n";
     } else if (table_) {
@@ -195,16 +209,16 @@ class Printer {
     if (!table_) return;
     if (!caveats_.empty()) console_.out << "\n";
     for (const std::string& line : caveats_) console_.out << line << "\n";
-    console_.out << "\n" << closing_line(printed_, as_expected_) << "\n";
+    console_.out << "\n" << closing_line(results_, "scenario") << "\n";
     if (with_caveats_ > 0)
-      console_.out << fmt::format("{} {} caveats, on which --strict fails.\n{}\n", with_caveats_,
-                                  with_caveats_ == 1 ? "has" : "have", how_to_declare);
+      console_.out << fmt::format("{} {} caveats, on which --strict fails.\n", with_caveats_, with_caveats_ == 1 ? "has" : "have");
+    if (can_declare_) console_.out << how_to_declare << "\n";
     if (options_.timing) console_.out << fmt::format("Took {:.3f} s of real time, {} at once.\n", wall_s, jobs);
-    if (printed_ > 0) console_.out << hint_.page() << hint_.picture(changes_);
+    if (!results_.empty()) console_.out << hint_.page() << hint_.picture(changes_);
   }
 
-  bool all_ok() const { return as_expected_ == printed_; }
-  std::size_t printed() const { return printed_; }
+  analysis::TestResult worst() const { return *std::max_element(results_.begin(), results_.end()); }
+  std::size_t printed() const { return results_.size(); }
   const std::vector<Summary>& summaries() const { return summaries_; }
 
  private:
@@ -216,8 +230,8 @@ class Printer {
   std::optional<VerdictTable> table_;
   std::vector<std::string> failures_, caveats_;
   Hint hint_;
-  std::size_t printed_ = 0;
-  std::size_t as_expected_ = 0;
+  std::vector<analysis::TestResult> results_;
+  bool can_declare_ = false;
   std::size_t with_caveats_ = 0;
   std::vector<Summary> summaries_;  // for --junit
 };
@@ -242,7 +256,7 @@ bool report_to_ci(const RunCommandOptions& options, const Console& console, cons
   return !failed;
 }
 
-int run_command(const RunCommandOptions& options, const CommandContext& context, ProbabilityJudge judge) {
+int run_command(const RunCommandOptions& options, const CommandContext& context, ManyRunsJudge judge) {
   const Console& console = context.console;
   const ParsedRunOptions parsed = parse(*options.run);
   if (!parsed.error.empty()) return refuse(console, "run", parsed.error);
@@ -270,22 +284,22 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
   for (const std::string& problem : found.problems) console.err << "lockstep run: " << problem << "\n";
   std::vector<FileError> errors;
   for (const std::string& problem : found.problems) errors.push_back({"", problem});
-  std::optional<std::vector<Scenario>> scenarios = read_scenarios(found.files, console, parsed.changes, &errors);
+  const auto work = std::make_shared<Work>();
+  std::optional<std::vector<Scenario>> scenarios = read_scenarios(found.files, console, parsed.changes, &errors, &work->unchanged);
   if (const auto problem = problem_with_outputs(options)) return refuse(console, "run", *problem);
   if (!errors.empty()) {
     report_to_ci(options, console, {}, "", errors, found.files);
     return bad_input;
   }
 
-  for (const Scenario& scenario : *scenarios)
-    if (judge == nullptr && !scenario.expect.probabilities.empty()) return needs_sweeps;
+  work->changes = parsed.changes;
+  for (std::size_t i = 0; i < scenarios->size(); ++i)
+    if (judge == nullptr && (!(*scenarios)[i].expect.probabilities.empty() || work->has_experiment(i))) return needs_sweeps;
 
-  const auto work = std::make_shared<Work>();
-  work->judge_probabilities = judge;
+  work->add_many_runs = judge;
   work->options = parsed.options;
   work->options.records_details = !options.trace.empty();
   work->jobs_each = scenarios->size() == 1 ? jobs : 1;
-  work->is_strict = options.strict;
   work->is_interrupted = context.is_interrupted;
   work->export_run = context.export_run;
   if (!options.trace.empty()) {
@@ -301,6 +315,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
   const bool full_page = options.paths.size() == 1 && scenarios->size() == 1 &&
                          !std::filesystem::is_directory(options.paths.front(), error);
 
+  work->rules = {.is_strict = options.strict, .is_in_suite = !full_page || !options.junit.empty() || !options.annotations.empty()};
   work->is_json = options.json;
   work->finds_cause = full_page && !options.json && !options.quiet;
   if (work->finds_cause && std::filesystem::is_regular_file(found.files.front(), error))  // a pipe is read only once
@@ -311,8 +326,11 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
   const auto length_s = static_cast<std::size_t>(work->scenarios.front().duration / 1s);
   Progress progress(console.err, console.err_is_terminal && !options.quiet, count == 1 ? length_s : count,
                     count == 1 ? "simulated seconds" : "scenarios");
+  Progress of_experiment(console.err, console.err_is_terminal && !options.quiet, 1, "runs of the experiment");
   const auto show_progress = [&](std::size_t done) {
-    if (count > 1 || work->simulated_s > 0) progress.show(count == 1 ? work->simulated_s.load() : done);
+    if (count == 1 && work->runs_planned > 0)
+      of_experiment.show(work->runs_done, work->runs_planned, "");
+    else if (count > 1 || work->simulated_s > 0) progress.show(count == 1 ? work->simulated_s.load() : done);
   };
   const Stopwatch stopwatch;
   std::string exported;
@@ -322,6 +340,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
         count, jobs, [work](std::size_t i) { return (*work)(i); },
         [&](std::size_t i, FinishedRun&& finished) {
           progress.clear();
+          of_experiment.clear();
           if (const auto topic = topics.find(i); topic != topics.end())
             console.out << "\n" << styled(console, Style::strong, plain(topic->second)) << "\n";
           printer.print(std::move(finished.summary), finished.by_exercise);
@@ -344,12 +363,13 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
   const std::optional<std::string> unsaved = work->format ? write_output(options.trace, kind_of(*work->format), exported) : std::nullopt;
   if (unsaved) refuse(console, "run", *unsaved);
   if (!report_to_ci(options, console, printer.summaries(), parsed.options.changes) || unsaved) return bad_input;
-  return printer.all_ok() ? as_expected : expectation_failed;
+  // A scenario that is left out for its name is a caveat of the folder.
+  return options.strict && !found.warnings.empty() ? expectation_failed : status_of(printer.worst());
 }
 
 }  // namespace
 
-Action add_run_with(CLI::App& app, const CommandContext& context, ProbabilityJudge judge) {
+Action add_run_with(CLI::App& app, const CommandContext& context, ManyRunsJudge judge) {
   CLI::App* command =
       app.add_subcommand("run", "Run scenarios and report violations; without a file, the whole catalogue");
   command->footer(run_examples);
@@ -369,7 +389,7 @@ Action add_run_with(CLI::App& app, const CommandContext& context, ProbabilityJud
           ->type_name("github");
   CLI::Option* json =
       command->add_flag("--json", options->json, "One JSON object per scenario and line")->excludes(annotations);
-  command->add_flag("--strict", options->strict, "Also fail on a caveat, such as a fault that never fired");
+  command->add_flag("--strict", options->strict, "Also fail on a caveat, such as a fault that changed nothing");
   command->add_flag("--quiet", options->quiet, "Print only failures")->excludes(json);
   command->add_flag("--details", options->details, "Also every violation, the numbers, the settings and the lesson");
   command->add_flag("--timing", options->timing, "Also print the elapsed real time");

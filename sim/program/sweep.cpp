@@ -44,8 +44,8 @@ constexpr const char* sweep_examples =
     "  lockstep sweep gc-pauses --estimate \"acquire_latency.p99 > 5s\"  how often is latency that high?\n"
     "  lockstep sweep gc-pauses --decide \"mutual_exclusion < 1% @ 95%\"\n"
     "  lockstep sweep scenario.json --runs 1000000 --journal j.jsonl --out report.html\n\n"
-    "Exit status: 0 done, 1 an experiment's expectation or the claim of --decide is false or undecided,\n"
-    "2 bad input, 130 interrupted.";
+    "Exit status: 0 the file's expectations and the claim of --decide held, 1 one failed or --strict found a caveat,\n"
+    "2 they were not tested, or bad input, 130 interrupted.";
 
 struct SweepOptions {
   std::vector<std::string> paths;
@@ -223,7 +223,7 @@ std::optional<std::string> read_stored(const std::string& path, JournalContent& 
 /// Runs one plan, and hands its report to `conclude`. A shard has no report.
 int run_plan(const PlannedExperiment& planned, const SweepRequest& request, const SweepOptions& options,
              const CommandContext& context, JournalContent& journal, Ranks* ranks,
-             const std::function<void(const SweepReport&)>& conclude) {
+             const std::function<void(SweepReport&)>& conclude) {
   const Console& console = context.console;
   const auto refuse = [&](const std::string& sentence) { return lockstep::refuse(console, "sweep", sentence); };
   const SweepPlan& plan = planned.plan;
@@ -363,7 +363,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   if (wrong) return refuse(*wrong);
 
   const SweepOutput& output = *options.output;
-  SweepResults results(output);
+  SweepResults results(output, is_folder);
   std::vector<PlannedExperiment> plans;
   bool is_valid = true;
   for (const std::string& file : found.files) {
@@ -384,8 +384,8 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   if (const auto problem = too_many_rows(output, plans.front())) return refuse(*problem);
 
   bool has_lost_file = false;
-  const auto conclude = [&](const SweepReport& report) {
-    results.add(report);
+  const auto conclude = [&](SweepReport& report) {
+    results.add(report, request->jobs, context.is_interrupted);
     if (is_folder && !output.json && !output.details) return;
     if (const std::optional<std::string> failed = publish(output, report, console)) has_lost_file = refuse(*failed) == bad_input;
     if (is_folder && !output.json && !output.quiet) console.out << "\n";
@@ -401,7 +401,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
     }
   }
   console.out << (is_folder && !output.quiet && !output.json ? results.table(console, found.files.size() - plans.size())
-                                                             : results.closing(plans.front().plan.is_experiment()));
+                                                             : results.closing());
   const ExitStatus status = results.finish(console);
   return has_lost_file ? bad_input : status;
 }

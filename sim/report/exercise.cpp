@@ -29,7 +29,8 @@ std::string places_of(const std::string& answer) {
   return places.find(';') == std::string::npos ? places : "'" + places + "'";
 }
 
-/// A phrase; empty: each client gets its turn.
+}  // namespace
+
 std::string lack_of_progress(const Scenario& scenario, const Run& run) {
   std::set<Resource> granted;
   for (const Holding& hold : run.history.beliefs()) granted.insert(hold.resource);
@@ -43,8 +44,6 @@ std::string lack_of_progress(const Scenario& scenario, const Run& run) {
     return error.what();
   }
 }
-
-}  // namespace
 
 std::string exercise_of(const Scenario& scenario) {
   const std::string places = places_of(scenario.answer);

@@ -13,6 +13,9 @@ namespace lockstep {
 /// story has none.
 std::string exercise_of(const Scenario& scenario);
 
+/// A phrase; empty: each client gets its turn.
+std::string lack_of_progress(const Scenario& scenario, const Run& run);
+
 /// A changed story next to what it expects of itself.
 struct Judgement {
   enum class Result : std::uint8_t {

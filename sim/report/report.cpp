@@ -11,6 +11,7 @@
 #include "sim/report/cause_json.hpp"
 #include "sim/report/caveat_lines.hpp"
 #include "sim/report/seed_text.hpp"
+#include "sim/report/test_cases.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/input/json_text.hpp"
 #include "sim/scenario/program_name.hpp"
@@ -42,7 +43,7 @@ std::string took(const Summary& summary) { return fmt::format("{:.3f} s", summar
 struct VerdictColumns {
   std::size_t name = 0, title = 0;  ///< their widths; no title: 0
 };
-constexpr std::size_t status_width = 6, grants_width = 6, first_width = 9, took_width = 9, broke_width = 24, gap_width = 2;
+constexpr std::size_t status_width = 8, grants_width = 6, first_width = 9, took_width = 9, broke_width = 24, gap_width = 2;
 
 VerdictColumns verdict_columns(const Console& console, const std::vector<VerdictTable::Entry>& entries, bool timing) {
   VerdictColumns columns{.name = columns_of("scenario")};
@@ -157,9 +158,18 @@ void write_counts(TextPage& page, const Summary& summary) {
               fmt::format(" and rejected {}", summary.number("rejected_writes")));
 }
 
-void write_verdict(TextPage& page, const Summary& summary) {
+std::ptrdiff_t count_failed(const Summary& summary) {
+  return std::count_if(summary.expectations.begin(), summary.expectations.end(),
+                       [](const JudgedExpectation& one) { return one.outcome == JudgedExpectation::Outcome::failed; });
+}
+
+void write_verdict(TextPage& page, const Summary& summary, const analysis::TestVerdict& test) {
   page.heading("Verdict");
+  if (test.result == analysis::TestResult::not_tested) page.paragraph(test.opening());
   if (const analysis::Caveat* opening = opening_caveat(summary.caveats, summary.verdict)) page.paragraph(opening->text + '.');
+  const auto is_of_other_runs = [](const analysis::TestCase& one) { return one.is_refuted && !one.command.empty(); };
+  if (const auto other = std::find_if(test.cases.begin(), test.cases.end(), is_of_other_runs); other != test.cases.end())
+    page.paragraph(fmt::format("Other runs break \"{}\". The file's own run:", other->name));
   // The bad news comes first.
   if (!summary.violations.empty() || summary.broken.empty()) page.paragraph(page.wording(summary.conclusion, summary.verdict.brief_conclusion));
   if (!summary.broken.empty()) page.paragraph(page.wording(summary.broken, summary.brief_broken));
@@ -167,8 +177,13 @@ void write_verdict(TextPage& page, const Summary& summary) {
   if (!summary.verdict.passed() && !summary.verdict.caveats.empty())
     page.hanging("Also: ", fmt::format("{}.", fmt::join(summary.verdict.caveats, "; ")));
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
-  for (const analysis::Caveat& caveat : summary.caveats)
-    if (caveat.kind == CaveatKind::inconclusive) page.hanging("Warning: ", caveat.text + '.');
+  for (const JudgedExpectation& one : summary.expectations)
+    if (one.outcome == JudgedExpectation::Outcome::left_out)
+      page.paragraph(fmt::format("Left out: {}, since {}.", one.text, one.found));
+    else if (one.kind == JudgedExpectation::Kind::probability && one.outcome == JudgedExpectation::Outcome::not_exercised &&
+             test.result != analysis::TestResult::not_tested)
+      page.hanging("Warning: ", fmt::format("{} held, but {}.", one.text, one.found));
+  for (const analysis::Caveat& caveat : summary.experiment_caveats) page.hanging("Experiment: ", caveat.text);
   const bool is_good_news = summary.violations.empty();
   page.part(is_good_news ? Shown::if_room : Shown::in_details);
   std::vector<std::string_view> passed;
@@ -185,7 +200,7 @@ void write_verdict(TextPage& page, const Summary& summary) {
 }
 
 /// What a brief page has in place of the numbers and the lists of violations and expectations.
-void write_brief(TextPage& page, const Summary& summary, bool is_changed) {
+void write_brief(TextPage& page, const Summary& summary) {
   page.part(Shown::always);
   if (summary.has_arrivals) page.hanging("Costs: ", summary.costs + '.');
   if (summary.simulated < summary.duration && !summary.outgrew_trace)
@@ -217,21 +232,28 @@ void write_brief(TextPage& page, const Summary& summary, bool is_changed) {
   if (!summary.timeline.empty()) page.raw("");
   for (const std::string& line : summary.timeline) page.line(line);
   page.part(Shown::always);
-  if (!failures_of(summary).empty() && !is_changed) page.heading(fmt::format("Expectations ({} not held)", failures_of(summary).size()));
+  if (count_failed(summary) > 0) page.heading(fmt::format("Expectations ({} not held)", count_failed(summary)));
   for (const JudgedExpectation& one : summary.expectations) {
-    if (one.held || is_changed) continue;
+    if (one.outcome != JudgedExpectation::Outcome::failed) continue;
     page.hanging("NOT HELD  ", one.text + " (" + one.found + ")");
+    if (!one.command.empty()) page.command("Replay: ", one.command, "see --quiet");
     page.part(Shown::if_room);  // the heading counts them
   }
 }
 
-/// The verdict has their sentences.
-void write_refused_caveats(TextPage& page, const std::vector<analysis::Caveat>& caveats) {
-  if (caveats.empty()) return;
-  page.part(Shown::always);
-  page.heading("Caveats");
-  for (const analysis::Caveat& caveat : caveats) page.line(plain(declarations_of(caveat)));
-  page.paragraph(std::string(how_to_declare));
+/// Those that fail only under --strict. The verdict has their sentences.
+std::size_t write_refused_caveats(TextPage& page, const analysis::TestVerdict& test) {
+  std::size_t count = 0;
+  for (const analysis::TestCase& one : test.cases) {
+    if (one.status != analysis::TestCase::Status::failed || one.is_refuted) continue;
+    if (count++ == 0) {
+      page.part(Shown::always);
+      page.heading("Caveats");
+    }
+    page.line(plain(one.declarations.empty() ? one.message : one.declaration()));
+  }
+  if (count > 0) page.paragraph(std::string(how_to_declare));
+  return count;
 }
 
 void write_next(TextPage& page, const Summary& summary, const std::string& arguments) {
@@ -274,13 +296,13 @@ void write_expectations(TextPage& page, const Console& console, const Summary& s
   if (summary.expectations.empty()) return;
   page.heading(is_changed ? "Expectations of the unchanged scenario" : "Expectations");
   for (const JudgedExpectation& expectation : summary.expectations) {
-    const std::string_view missed = is_changed ? "changed" : "NOT HELD";
-    const std::string word = padded(std::string(expectation.held ? "held" : missed), 10);
+    const bool has_failed = expectation.outcome == JudgedExpectation::Outcome::failed;
+    const std::string word = padded(std::string(expectation.held() ? "held" : has_failed ? "NOT HELD" : name_of(expectation.outcome)), 10);
     // A sentence for what went wrong; what went as expected is already among the violations above.
-    const bool is_number = expectation.found.rfind("found ", 0) == 0;
-    const std::string detail = expectation.held && !is_number ? "" : " (" + expectation.found + ")";
-    if (expectation.held || console.colour) {
-      const Style style = expectation.held ? Style::good : is_changed ? Style::plain : Style::bad;
+    const bool has_figure = expectation.kind >= JudgedExpectation::Kind::probability && !expectation.found.empty();
+    const std::string detail = expectation.held() && !has_figure ? "" : " (" + expectation.found + ")";
+    if (expectation.held() || console.colour) {
+      const Style style = expectation.held() ? Style::good : has_failed ? Style::bad : Style::plain;
       page.line(styled(console, style, word) + plain(expectation.text + detail));
     } else {
       page.hanging(word, expectation.text + detail);
@@ -298,15 +320,8 @@ std::string what_broke(const Summary& summary) {
   for (const std::size_t i : check_numbers())
     if (const auto check = static_cast<Check>(i); count(check) > 0)
       return check == Check::stuck_lock ? summary.stuck_title : std::string(title_of(check));
-  return "none";
-}
-
-std::vector<std::string> failures_of(const Summary& summary) {
-  std::vector<std::string> sentences;
-  for (const JudgedExpectation& expectation : summary.expectations)
-    if (!expectation.held)
-      sentences.push_back(plain(summary.name + ": expected " + expectation.text + ", but " + expectation.found));
-  return sentences;
+  if (!summary.verdict.passed()) return std::string(title_of(Check::mutual_exclusion));  // after the end of the trace
+  return summary.outgrew_trace ? "none in the checked part" : "none";
 }
 
 VerdictTable::VerdictTable(const Console& console, const std::vector<Entry>& entries, const ReportOptions& options)
@@ -318,8 +333,8 @@ VerdictTable::VerdictTable(const Console& console, const std::vector<Entry>& ent
 std::string VerdictTable::heading() const { return styled(console_, Style::strong, table_.heading()); }
 
 std::string VerdictTable::row(const Summary& summary) const {
-  const bool is_clean = unintended_caveats(summary).empty();
-  std::vector<std::string> cells = {!summary.ok() ? "FAILED" : is_clean ? "ok" : "caveat", plain(summary.name)};
+  const analysis::TestVerdict test = summary.test_verdict();
+  std::vector<std::string> cells = {std::string(word_for(test)), plain(summary.name)};
   if (has_titles_) {
     cells.push_back(plain(summary.title));
     cells.push_back(fmt::format("{}", summary.number("acquisitions")));
@@ -328,22 +343,16 @@ std::string VerdictTable::row(const Summary& summary) const {
   if (options_.timing) cells.push_back(took(summary));
   cells.push_back(what_broke(summary));
   cells = table_.cells(cells);
-  cells.front() = styled(console_, !summary.ok() ? Style::bad : is_clean ? Style::good : Style::strong, cells.front());
+  cells.front() = styled(console_, style_for(test), cells.front());
   return joined(cells);
-}
-
-std::string closing_line(std::size_t total, std::size_t as_expected) {
-  const std::string scenarios = fmt::format("{} {}", total, total == 1 ? "scenario" : "scenarios");
-  if (as_expected == total) return scenarios + (total == 1 ? ", as expected." : fmt::format(", all as expected."));
-  return fmt::format("{}, {} as expected, {} NOT.", scenarios, as_expected, total - as_expected);
 }
 
 std::string full_report(const Console& console, const Summary& summary, const ReportOptions& options) {
   TextPage page(console, page_width_of(console));
-  write_verdict(page, summary);
-  if (console.is_brief) write_brief(page, summary, options.is_changed);
-  const auto refused = summary.is_strict ? unintended_caveats(summary) : std::vector<analysis::Caveat>();
-  write_refused_caveats(page, refused);
+  const analysis::TestVerdict test = summary.test_verdict();
+  write_verdict(page, summary, test);
+  if (console.is_brief) write_brief(page, summary);
+  const std::size_t refused = write_refused_caveats(page, test);
   page.part(Shown::in_details);
   write_cause(page, summary);
   if (!summary.timeline.empty()) page.raw("");
@@ -372,14 +381,19 @@ std::string full_report(const Console& console, const Summary& summary, const Re
   page.part(Shown::always);
   if (!options.arguments.empty()) write_next(page, summary, options.arguments);
 
-  const auto held = std::count_if(summary.expectations.begin(), summary.expectations.end(),
-                                  [](const JudgedExpectation& e) { return e.held; });
+  const std::ptrdiff_t missed = count_failed(summary);
+  const auto tested = static_cast<std::size_t>(std::count_if(summary.expectations.begin(), summary.expectations.end(), [](const JudgedExpectation& one) {
+    return one.outcome != JudgedExpectation::Outcome::left_out;
+  }));
   page.raw("");
-  const bool is_judged = options.is_changed && !summary.expectations.empty();
-  if (!refused.empty() && (is_judged || failures_of(summary).empty())) {
+  // Praise for a change must not hide an expectation that it fails.
+  const bool is_judged = options.is_changed && tested > 0 && !(missed > 0 && summary.judgement.is_good());
+  if (test.result == analysis::TestResult::not_tested) {
+    page.raw(styled(console, Style::bad, "Not tested") + fmt::format(". Digest {}.", to_hex(summary.digest)));
+  } else if (refused > 0 && missed == 0) {
     page.raw(styled(console, Style::bad, "FAILED") +
-             fmt::format(": {} under --strict. Digest {}.", counted(refused.size(), "caveat"), to_hex(summary.digest)));
-  } else if (!summary.broken.empty() && (is_judged ? summary.judgement.is_good() || summary.violations.empty() : summary.expectations.empty())) {
+             fmt::format(": {} under --strict. Digest {}.", counted(refused, "caveat"), to_hex(summary.digest)));
+  } else if (!summary.broken.empty() && (is_judged ? summary.judgement.is_good() || summary.violations.empty() : tested == 0)) {
     page.raw(styled(console, Style::bad, "The lock breaks an obligation.") + fmt::format(" Digest {}.", to_hex(summary.digest)));
   } else if (is_judged) {
     const std::string sentence = page.wording(summary.judgement.sentence, summary.judgement.brief);
@@ -388,13 +402,12 @@ std::string full_report(const Console& console, const Summary& summary, const Re
       page.raw(styled(console, summary.judgement.is_good() ? Style::good : Style::bad, line));
     if (command != std::string::npos) page.raw(sentence.substr(command));
     page.raw(fmt::format("{}Digest {}.", summary.judgement.is_good() ? "Another timing may still fail. " : "", to_hex(summary.digest)));
-  } else if (summary.expectations.empty()) {
-    page.raw(fmt::format("ok: the scenario expects nothing. Digest {}.", to_hex(summary.digest)));
+  } else if (tested == 0) {
+    page.raw(fmt::format("ok: the scenario expects nothing{}. Digest {}.", summary.expectations.empty() ? "" : " of this run", to_hex(summary.digest)));
   } else {
-    const auto missed = std::ssize(summary.expectations) - held;
     const bool fails = console.is_brief && !(summary.violations.empty() && summary.broken.empty());
     page.raw(styled(console, summary.ok() ? Style::good : Style::bad, !summary.ok() ? "FAILED" : fails ? "Despite this failure" : "ok") +
-             fmt::format(": {} of {} {}. Digest {}.", missed > 0 ? missed : held, counted(summary.expectations.size(), "expectation"),
+             fmt::format(": {} of {} {}. Digest {}.", missed > 0 ? static_cast<std::size_t>(missed) : tested, counted(tested, "expectation"),
                          missed > 0 ? "did not hold" : "held", to_hex(summary.digest)));
   }
   return page.take();
@@ -428,7 +441,8 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
 
   Json expectations = Json::array();
   for (const JudgedExpectation& expectation : summary.expectations)
-    expectations.push_back({{"text", expectation.text}, {"held", expectation.held}, {"found", expectation.found}});
+    expectations.push_back({{"text", expectation.text}, {"held", expectation.held()}, {"found", expectation.found},
+                            {"result", name_of(expectation.outcome)}});
 
   Json servers = Json::array();
   for (const ServerLoad& server : summary.servers) {
@@ -469,15 +483,19 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
                {"unmet", unmet},
                {"warnings", summary.warnings},
                {"expectations", expectations},
-               {"ok", summary.ok()},
                {"title", summary.title},
                {"servers", servers},
                {"numbers", numbers},
                {"lock_loss", summary.lock_loss},
                {"checks", checks},
-               {"caveats", summary.verdict.caveats},
-               {"all_caveats", json_of_caveats(summary.caveats)},
+               {"caveats", json_of_caveats(summary.caveats)},
                {"cause", summary.cause_json ? summary.cause_json->value : Json()}};
+  std::vector<analysis::Caveat> of_many_runs = summary.experiment_caveats;
+  for (const JudgedExpectation& one : summary.expectations)
+    if (one.caveat && one.caveat->kind == CaveatKind::inconclusive)
+      of_many_runs.push_back({one.caveat->kind, {one.caveat->subject}, one.text + ": " + one.found, one.is_intended});
+  for (Json& caveat : json_of_caveats(of_many_runs)) line["caveats"].push_back(std::move(caveat));
+  add_verdict(summary.test_verdict(), line);
   if (options.timing) line["wall_s"] = summary.wall_s;
   // Names come from files; a byte that is no UTF-8 must not end the program.
   return compact_text(line);

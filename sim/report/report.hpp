@@ -22,10 +22,6 @@ struct ReportOptions {
 /// What broke, the worst of it in a few words: "data corrupted", "two holders, data intact", "none".
 std::string what_broke(const Summary& summary);
 
-/// One sentence per expectation that did not hold:
-/// "paused-client: expected never stale_write, but it happened once: ...".
-std::vector<std::string> failures_of(const Summary& summary);
-
 /// The verdicts of many runs, a row each.
 class VerdictTable {
  public:
@@ -44,9 +40,6 @@ class VerdictTable {
   bool has_titles_;
   Table table_;
 };
-
-/// "31 scenarios, 31 as expected." and, after failures, where to look.
-std::string closing_line(std::size_t total, std::size_t as_expected);
 
 /// The page about one run. `look_closer` is a file that exports can be asked for.
 std::string full_report(const Console& console, const Summary& summary, const ReportOptions& options);

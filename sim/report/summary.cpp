@@ -11,6 +11,7 @@
 #include "sim/analysis/cause/cause_verdict.hpp"
 #include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/analysis/contract/judge.hpp"
+#include "sim/analysis/run_expectations.hpp"
 #include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/analysis/progress.hpp"
 #include "sim/check/words.hpp"
@@ -93,9 +94,10 @@ void blame_breach(Summary& summary, const analysis::Breach& breach, Cause cause,
 
 }  // namespace
 
-bool Summary::ok() const {
-  if (is_strict && !unintended_caveats(*this).empty()) return false;
-  return std::all_of(expectations.begin(), expectations.end(), [](const JudgedExpectation& e) { return e.held; });
+analysis::TestVerdict Summary::test_verdict() const {
+  std::vector<analysis::Caveat> all = caveats;
+  all.insert(all.end(), experiment_caveats.begin(), experiment_caveats.end());
+  return decide(expectations, all, violated, declared, rules);
 }
 
 std::int64_t Summary::number(std::string_view metric) const {
@@ -124,7 +126,6 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   summary.costs = cost_words(scenario, *metrics.costs());
   summary.has_arrivals = has_endless_arrivals(scenario) && !summary.costs.empty();
   summary.outgrew_trace = run.costs != nullptr;
-  summary.expectations = judge(scenario, run, metrics);
   for (const Violation& violation : run.violations)
     ++summary.violation_counts[static_cast<std::size_t>(violation.check)];
   for (const Repeated& repeated : told_once(run.violations)) {
@@ -136,6 +137,11 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   summary.harm = harm_of(run.violations);
   summary.stuck_title = stuck_lock_title(run.trace, run.history, run.violations);
   summary.verdict = analysis::verdict_of(scenario, run);
+  analysis::RunExpectations judged = analysis::expectations_of(scenario, run, metrics, summary.verdict);
+  summary.expectations = std::move(judged.expectations);
+  summary.caveats = std::move(judged.caveats);
+  summary.declared = scenario.expect;
+  for (const Check check : summary.verdict.with(analysis::CheckStatus::violated)) summary.violated.set(static_cast<std::size_t>(check));
   summary.conclusion = summary.verdict.conclusion;
   summary.passed = summary.verdict.with(analysis::CheckStatus::held);
   const auto is_shared = [](const Acquisition& acquisition) { return acquisition.others_max > 0; };
@@ -148,7 +154,6 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   summary.warnings = warnings_of(scenario);
   summary.lock_loss = describe_lock_loss(scenario);
   summary.first_abandoned = first_abandoned(run);
-  summary.caveats = analysis::caveats_of(scenario, run, summary.verdict);
   for (const analysis::Caveat& caveat : summary.caveats)
     if (caveat.kind == CaveatKind::unused_choices) warn_of(caveat, summary);
   summary.programs = programs_of(scenario);

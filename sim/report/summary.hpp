@@ -10,6 +10,7 @@
 
 #include "sim/analysis/contract/obligation.hpp"
 #include "sim/analysis/expectations.hpp"
+#include "sim/analysis/test_verdict.hpp"
 #include "sim/analysis/verdict.hpp"
 #include "sim/check/check_table.hpp"
 #include "sim/check/conclusion.hpp"
@@ -71,12 +72,16 @@ struct Summary {
   std::string brief_cause{}, brief_broken{};  ///< with rounded times
   bool is_caused_by_breach = false;           ///< `cause` is worded from the evidence of `broken`
   std::vector<analysis::Caveat> caveats{};
-  bool is_strict = false;  ///< a caveat that is not intended is a failure
+  std::vector<analysis::Caveat> experiment_caveats{};
+  CheckSet violated{};  ///< by the run, or by those of the experiment
+  Expectations declared{};
+  analysis::TestRules rules{};
   std::shared_ptr<const CauseJson> cause_json{};
   std::string costs{};  ///< throughput, waits and so on; empty in a run with few acquires
   bool has_arrivals = false, outgrew_trace = false;
 
-  bool ok() const;
+  analysis::TestVerdict test_verdict() const;
+  bool ok() const { return test_verdict().result == analysis::TestResult::held; }
   /// The number of that name, or zero when the run has none.
   std::int64_t number(std::string_view metric) const;
 };

@@ -40,9 +40,9 @@ Printed printed_for(const Json& file, std::vector<std::string> words) {
   return {status, Json::parse(out.str())};
 }
 
-CaveatNames names_in(const Json& all_caveats) {
+CaveatNames names_in(const Json& caveats) {
   CaveatNames names;
-  for (const Json& one : all_caveats) {
+  for (const Json& one : caveats) {
     if (one.at("intended") == true) continue;
     const std::string kind = one.at("kind");
     if (one.at("subjects").empty()) names.insert(kind);
@@ -62,13 +62,13 @@ CaveatNames require_agreement(const Json& file) {
   INFO(file.dump());
   const std::uint64_t seed = replication_seed(file.at("seed"), 0);
   const Printed single = printed_for(file, {"run", "--strict", "--seed", std::to_string(seed)});
-  CaveatNames caveats = names_in(single.line.at("all_caveats"));
+  CaveatNames caveats = names_in(single.line.at("caveats"));
   const bool is_violated = !single.line.at("first_violation").is_null();
   bool is_as_expected = true;
   for (const Json& one : single.line.at("expectations")) is_as_expected &= one.at("held") == true;
 
   const Printed sweep = printed_for(file, {"sweep", "--strict"});
-  CaveatNames of_sweep = names_in(sweep.line.at("all_caveats"));
+  CaveatNames of_sweep = names_in(sweep.line.at("caveats"));
   if (const Json& never = sweep.line.at("expectations").at(0);
       never.at("result") == "not exercised" && never.at("intended") == false)
     of_sweep.insert(never.at("caveat").get<std::string>());

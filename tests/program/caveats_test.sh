@@ -9,27 +9,32 @@ cat >batch/pair.json <<'END'
     "alice": {"does": [{"acquire": "job"}, {"work": "1s"}, {"write": "db"}, {"release": "job"}]},
     "bob": {"starts": "500ms", "does": [{"acquire": "job"}, {"work": "1s"}, {"release": "job"}]}
   },
-  "expect": {"numbers": {"violations.deadlock": "== 0"}}
+  "expect": {"numbers": {"acquisitions": "<= 2"}}
 }
 END
 status 0 "$lockstep" run batch --strict
-says out 'ok      pair'
+says out 'ok        pair'
 
-# has_caveat DECLARATION WORDS CHANGES
+# has_caveat DECLARATION WORDS CHANGES [STATUS]: with status 2 it leaves the file untested.
 has_caveat() {
-  status 0 "$lockstep" run batch/pair.json --with "$3"
+  if [ "${4:-0}" = 0 ]; then
+    set -- "$1" "$2" "$3" 0 'caveat    pair' warning skipped
+  else
+    set -- "$1" "$2" "$3" 2 'untested  pair' error error
+  fi
+  status "$4" "$lockstep" run batch/pair.json --with "$3"
   tr -s '\n ' ' ' <out >single
   says single "$2"
   status 1 "$lockstep" run batch/pair.json --with "$3" --strict
   says out "\"$1\""
 
-  status 0 "$lockstep" run batch --with "$3" --junit out.xml --annotations github
-  says out 'caveat  pair'
+  status "$4" "$lockstep" run batch --with "$3" --junit out.xml --annotations github
+  says out "$5"
   step grep "^pair: .*$2.*\"$1\"" out
-  step grep "^::warning file=batch/pair.json.*$2" out
-  step grep "<skipped .*$2" out.xml
+  step grep "^::$6 file=batch/pair.json.*$2" out
+  step grep "<$7 .*$2" out.xml
   declared=$(sed -n 's/^pair: .* \[\(".*"\)\]$/\1/p' out | paste -sd, -)
-  status 0 "$lockstep" run batch --with "$3" --json
+  status "$4" "$lockstep" run batch --with "$3" --json
   step grep "\"kind\":\"${1%%:*}\"[^}]*${2}[^}]*\"intended\":false" out
 
   status 1 "$lockstep" run batch --with "$3" --junit out.xml --annotations github --strict
@@ -42,7 +47,7 @@ has_caveat() {
 has_caveat not_exercised:mutual_exclusion 'no two clients competed' '/clients/bob/starts=9s;/expect/never=["two_holders"]'
 has_caveat inconclusive:deadlock 'no run exercised' '/expect/probability={"deadlock": "< 50%"}'
 unfired='{"when": {"client": "alice", "sends": "DEL"}, "crash": "alice"}'
-has_caveat 'unfired_fault:crash alice' 'never fired' "/faults=[$unfired]"
+has_caveat 'unfired_fault:crash alice' 'never fired' "/faults=[$unfired]" 2
 has_caveat no_grant 'no client acquired' '/faults=[{"at": "0s", "crash": "n1"}]'
 has_caveat still_waiting:bob 'bob is still waiting' '/faults=[{"at": "100ms", "crash": "n1"}]'
 has_caveat never_acquired:bob 'bob never acquired' '/clients/bob/does/0/within=100ms'

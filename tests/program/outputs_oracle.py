@@ -128,9 +128,12 @@ for command, option, _, kind in OUTPUTS:
     for path in sorted(before):
         name = str(path.relative_to(WORK))
         is_input = name in command.split() or name.split("/")[0] in command.split()
-        # A sweep's --out takes its kind from the extension.
-        may_be = {kind, "rows", "points", "svg", "html"} if option == "--out" and command.startswith(("sweep", "merge")) \
-            else {kind, "text", "csv", "svg", "html", "mermaid", "dot", "perfetto"} if option == "--trace" else {kind}
+        # These options take their kind from the extension.
+        may_be = {kind}
+        if option == "--out" and command.startswith(("sweep", "merge")):
+            may_be |= {"rows", "points", "svg", "html"}
+        if option == "--trace":
+            may_be |= {"text", "csv", "svg", "html", "mermaid", "dot", "perfetto"}
         if name in kinds and kinds[name] in may_be and not is_input:
             continue
         for spelling in generator.sample(list(spellings_of(name)), SPELLINGS):

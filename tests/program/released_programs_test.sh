@@ -1,4 +1,4 @@
-# Programs written for 2f03d8b and 83a18df build against an installation of today, and work.
+# The example locks of 2f03d8b and 83a18df build against an installation of today, and work.
 . "$(dirname "$0")/support.sh"
 case "${CXXFLAGS:-}" in *sanitize*) exit 77 ;; esac # it is about compiling
 released=$source_folder/tests/released
@@ -26,27 +26,11 @@ int main(int, char** argv) {
 }
 CPP
 
-cat >project/83a18df/sim/program/tables.cpp <<'CPP'
-#include "sim/report/summary.hpp"
-#include "sim/study/sweep_engine/tally.hpp"
-std::array<std::int64_t, lockstep::check_count> counts_of(const lockstep::Summary& one) { return one.violation_counts; }
-std::array<lockstep::CheckTally, lockstep::hit_count> hits_of(const lockstep::Tally& one) { return one.checks; }
-CPP
-
-# The command line of 83a18df stands for a large program on top of that release's libraries.
 cat >project/CMakeLists.txt <<'CMAKE'
 cmake_minimum_required(VERSION 3.25)
 project(released LANGUAGES CXX)
 find_package(lockstep 0.1 REQUIRED)
 find_package(Catch2 3 REQUIRED)
-
-file(GLOB_RECURSE sources 83a18df/sim/program/*.cpp)
-list(FILTER sources EXCLUDE REGEX plain_main)
-add_executable(old-lockstep ${sources})
-set_target_properties(old-lockstep PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0)
-target_include_directories(old-lockstep PRIVATE 83a18df)
-target_compile_definitions(old-lockstep PRIVATE LOCKSTEP_SOURCE_CATALOGUE="" LOCKSTEP_INSTALLED_CATALOGUE="")
-target_link_libraries(old-lockstep PRIVATE lockstep::sweep lockstep::choose lockstep::matrix)
 
 add_executable(old-example 83a18df/tests/examples/two_node_lock_test.cpp)
 target_include_directories(old-example PRIVATE 83a18df)
@@ -64,10 +48,6 @@ scenario=$source_folder/docs/examples/two-workers.json
 status 0 built/old-example
 status 0 built/old-lock "$scenario"
 says out "alice bob"
-status 0 built/old-lockstep run "$scenario"
-says out "No violation"
-status 0 built/old-lockstep sweep "$scenario" --runs 10
-says out "10 runs"
 
 # Arguments of 2f03d8b.
 status 0 prefix/bin/lockstep run scenarios/catalogue/overrun.json

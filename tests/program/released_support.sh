@@ -17,10 +17,8 @@ enter() {
   cp scenarios/*/gc-pause.json scenarios/*/gc-pauses.json .
 }
 
-# same_figures RELEASED.csv: now.csv has the same rows, apart from columns that were added at the end and
-# the underscores in long seeds.
+# same_figures RELEASED.csv: now.csv has each cell of the released report, apart from what docs/upgrading.md names.
 same_figures() {
-  cut -d, -f"1-$(awk -F, '{print NF; exit}' "$1")" now.csv | sed 's/_\([0-9]\)/\1/g' >figures
-  sed 's/_\([0-9]\)/\1/g' "$1" | diff - figures >&2 || fail "$release: $1 differs"
+  python3 "$source_folder/tests/released/same_figures.py" "$1" now.csv || fail "$release: $1 differs"
   rm now.csv
 }

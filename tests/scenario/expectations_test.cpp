@@ -48,7 +48,7 @@ JudgedExpectation judged_number(const Run& run, std::string metric, NumberExpect
 TEST_CASE("never holds while the check finds nothing", "[expectations]") {
   const JudgedExpectation result = judged(overlapping(0), {.never = {Check::mutual_exclusion}}).at(0);
   CHECK(result.text == "never mutual_exclusion");
-  CHECK(result.held);
+  CHECK(result.held());
   CHECK(result.found == "it never happened");
 }
 
@@ -57,7 +57,7 @@ TEST_CASE("never names the first violation, and how many there were", "[expectat
       "alice and bob were both in the critical section of \"file\" from 2.000 s for 1 s; neither lease had expired "
       "on its owner's clock.";
   const JudgedExpectation once = judged(overlapping(1), {.never = {Check::mutual_exclusion}}).at(0);
-  CHECK_FALSE(once.held);
+  CHECK_FALSE(once.held());
   CHECK(once.found == "it happened once: " + sentence);
   const JudgedExpectation twice = judged(overlapping(2), {.never = {Check::mutual_exclusion}}).at(0);
   CHECK(twice.found == "it happened twice, first at 2.000 s: " + sentence);
@@ -68,24 +68,24 @@ TEST_CASE("never names the first violation, and how many there were", "[expectat
 TEST_CASE("sometimes asks for at least one, because nothing happening proves nothing", "[expectations]") {
   const JudgedExpectation none = judged(overlapping(0), {.sometimes = {Check::mutual_exclusion}}).at(0);
   CHECK(none.text == "sometimes mutual_exclusion");
-  CHECK_FALSE(none.held);
+  CHECK_FALSE(none.held());
   CHECK(none.found == "it never happened");
-  CHECK(judged(overlapping(1), {.sometimes = {Check::mutual_exclusion}}).at(0).held);
+  CHECK(judged(overlapping(1), {.sometimes = {Check::mutual_exclusion}}).at(0).held());
 }
 
 TEST_CASE("numbers are compared as written, boundaries included", "[expectations]") {
   using Comparison = NumberExpectation::Comparison;
   const Run run = overlapping(1);  // two acquisitions
-  CHECK(judged_number(run, "acquisitions", Comparison::equal, 2).held);
-  CHECK_FALSE(judged_number(run, "acquisitions", Comparison::equal, 3).held);
-  CHECK(judged_number(run, "acquisitions", Comparison::not_equal, 3).held);
-  CHECK_FALSE(judged_number(run, "acquisitions", Comparison::not_equal, 2).held);
-  CHECK_FALSE(judged_number(run, "acquisitions", Comparison::less, 2).held);
-  CHECK(judged_number(run, "acquisitions", Comparison::less, 2.5).held);
-  CHECK(judged_number(run, "acquisitions", Comparison::less_equal, 2).held);
-  CHECK_FALSE(judged_number(run, "acquisitions", Comparison::greater, 2).held);
-  CHECK(judged_number(run, "acquisitions", Comparison::greater_equal, 2).held);
-  CHECK_FALSE(judged_number(run, "acquisitions", Comparison::greater_equal, 2.1).held);
+  CHECK(judged_number(run, "acquisitions", Comparison::equal, 2).held());
+  CHECK_FALSE(judged_number(run, "acquisitions", Comparison::equal, 3).held());
+  CHECK(judged_number(run, "acquisitions", Comparison::not_equal, 3).held());
+  CHECK_FALSE(judged_number(run, "acquisitions", Comparison::not_equal, 2).held());
+  CHECK_FALSE(judged_number(run, "acquisitions", Comparison::less, 2).held());
+  CHECK(judged_number(run, "acquisitions", Comparison::less, 2.5).held());
+  CHECK(judged_number(run, "acquisitions", Comparison::less_equal, 2).held());
+  CHECK_FALSE(judged_number(run, "acquisitions", Comparison::greater, 2).held());
+  CHECK(judged_number(run, "acquisitions", Comparison::greater_equal, 2).held());
+  CHECK_FALSE(judged_number(run, "acquisitions", Comparison::greater_equal, 2.1).held());
 }
 
 TEST_CASE("a number is reported in the words of the scenario, with what was found", "[expectations]") {
@@ -101,7 +101,7 @@ TEST_CASE("a number that the run does not have fulfils no bound", "[expectations
   using Comparison = NumberExpectation::Comparison;
   for (const Comparison comparison : {Comparison::less, Comparison::greater, Comparison::not_equal}) {
     const JudgedExpectation result = judged_number(overlapping(0), "first_violation.at", comparison, 1e9);
-    CHECK_FALSE(result.held);
+    CHECK_FALSE(result.held());
     CHECK(result.found == "this run has no such metric");
   }
 }

@@ -141,7 +141,7 @@ TEST_CASE("every lock works at every place, with and without WAIT and fencing to
         CAPTURE(algorithm, place, more);
         const Scenario scenario = scenario_of(text);
         const Run once = run(scenario);
-        for (const JudgedExpectation& judged : judge(scenario, once, Metrics(once, scenario))) CHECK(judged.held);
+        for (const JudgedExpectation& judged : judge(scenario, once, Metrics(once, scenario))) CHECK(judged.held());
       }
     }
   }

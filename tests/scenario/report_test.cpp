@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "sim/report/test_cases.hpp"
 #include "tests/scenario/catalogue_story.hpp"
 #include "tests/support/history_builder.hpp"
 
@@ -182,14 +183,17 @@ TEST_CASE("a failed expectation becomes a sentence", "[report]") {
   scenario.expect = {.never = {}, .sometimes = {Check::deadlock}, .numbers = {}};
   const Summary summary = summarise(scenario, overlap());
   CHECK_FALSE(summary.ok());
-  REQUIRE(failures_of(summary).size() == 1);
-  CHECK(failures_of(summary).front() == "paused-client: expected sometimes deadlock, but it never happened");
+  std::vector<analysis::TestCase> failures = summary.test_verdict().cases;
+  std::erase_if(failures, [](const analysis::TestCase& one) { return one.status != analysis::TestCase::Status::failed; });
+  REQUIRE(failures.size() == 1);
+  CHECK(failures.front().line() == "expected sometimes deadlock, but it never happened");
 }
 
 TEST_CASE("the closing line counts", "[report]") {
-  CHECK(closing_line(31, 31) == "31 scenarios, all as expected.");
-  CHECK(closing_line(1, 1) == "1 scenario, as expected.");
-  CHECK(closing_line(31, 29) == "31 scenarios, 29 as expected, 2 NOT.");
+  using enum analysis::TestResult;
+  CHECK(closing_line({held, held}, "scenario") == "2 scenarios, all as expected.");
+  CHECK(closing_line({held}, "scenario") == "1 scenario, as expected.");
+  CHECK(closing_line({held, failed, not_tested, failed}, "scenario") == "4 scenarios, 1 as expected, 2 NOT, 1 not tested.");
 }
 
 TEST_CASE("the page about one run tells question, settings, verdicts and lesson", "[report]") {

@@ -102,7 +102,7 @@ TEST_CASE("workload: a run goes on beyond its trace, with the same acquires, and
     ++arrived;
   CHECK(records == arrived);
   CHECK(whole.violations.empty());
-  CHECK_FALSE(judge(scenario, whole, Metrics(whole, scenario)).at(0).held);
+  CHECK_FALSE(judge(scenario, whole, Metrics(whole, scenario)).at(0).held());
 }
 
 TEST_CASE("workload: every lock serves arrivals that draw their locks") {

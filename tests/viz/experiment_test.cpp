@@ -44,7 +44,7 @@ std::vector<Json> printed_json(std::vector<std::string> words) {
   words.emplace_back("--json");
   const int status = run_command_line(words, {.console = console, .program_folder = "", .commands = all_commands()});
   INFO(err.str());
-  REQUIRE(status <= 1);
+  REQUIRE((status <= 1 || out.str().find(R"("verdict":"not tested")") != std::string::npos));
   std::vector<Json> lines;
   for (std::string line; std::getline(out, line);) lines.push_back(Json::parse(line));
   return lines;
@@ -127,6 +127,18 @@ TEST_CASE("experiments that random clicks make show the numbers of lockstep swee
       mixed += user.check_against_sweep(artefact("clicked.json"), check);
   }
   CHECK(mixed >= 10);
+}
+
+TEST_CASE("an experiment whose fault never fires says first that it was not tested, as sweep does") {
+  for (const std::string at : {"30s", "50s"}) {
+    Json file = authors_experiment();
+    file["faults"] = {{{"at", at}, {"crash", "n1"}, {"for", "1s"}}};
+    file["experiment"] = {{"runs", 4}, {"expect", {{"never", {"two_holders"}}}}};
+    Researcher user;
+    user.open_values(file, "untested.json");
+    CHECK(user.shows("experiment/not-tested") == (at == "50s"));
+    CHECK(printed_json({"sweep", artefact("untested.json")}).at(0)["ok"] == (at == "30s"));
+  }
 }
 
 TEST_CASE("a cell leads to a violating seed under each variant, to one of those runs, and back") {

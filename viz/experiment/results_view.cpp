@@ -42,6 +42,7 @@ void ResultsView::pump(Model& model, const ExperimentDesk& desk) {
       for (const std::string& variant : experiment::variant_names(report))
         if (report.incomplete.empty()) observed_[variant] = experiment::observed_expectations(report, variant);
       judged_ = experiment::judge(report);
+      not_tested_ = report.incomplete.empty() ? experiment::test_verdict(report).opening() : "";
       std::stable_sort(judged_.begin(), judged_.end(),
                        [](const auto& a, const auto& b) { return a.outcome > b.outcome; });
       figure_ = experiment::figure_of(report, measures_);
@@ -89,6 +90,10 @@ void ResultsView::draw_picker(const ExperimentDesk& desk, Ui& ui) const {
 
 void ResultsView::draw_answers(const ExperimentDesk& desk, Ui& ui) {
   const float top = ImGui::GetCursorPosY();
+  if (!not_tested_.empty()) {
+    ui.words(not_tested_, Face::text, outcome_colour(experiment::Judged::Outcome::undecided, ui.look));
+    ui.mark("experiment/not-tested");
+  }
   for (const std::string& answer : answers_) ui.words(answer);
   if (!judged_.empty())
     ui.words(experiment::summary_of(judged_), Face::text, outcome_colour(judged_.front().outcome, ui.look));
@@ -146,7 +151,7 @@ void ResultsView::draw_charts(Ui& ui, float height) {
 void ResultsView::draw_remarks(Ui& ui) const {
   for (const experiment::Judged& one : judged_) {
     if (one.outcome == experiment::Judged::Outcome::held) continue;
-    const std::string outcome(experiment::name_of(one.outcome));
+    const std::string outcome(name_of(one.outcome));
     ui.words(fmt::format("{}: {}{}.", capitalised(outcome), one.text, one.found.empty() ? "" : "; " + one.found),
              Face::small, outcome_colour(one.outcome, ui.look));
     ui.mark("experiment/expectation/" + outcome);

@@ -28,7 +28,7 @@ class ResultsView {
 
   ResultsPtr results_;
   Json observed_;
-  std::string chart_, lesson_;
+  std::string chart_, lesson_, not_tested_;
   std::vector<experiment::Measure> chosen_, measures_;
   std::vector<std::string> answers_, notes_;
   std::vector<experiment::Judged> judged_;

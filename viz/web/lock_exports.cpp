@@ -2,17 +2,15 @@
 #include <sstream>
 
 #include "sim/analysis/contract/suite.hpp"
-#include "sim/report/progress.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/link/untrusted.hpp"
+#include "sim/search/explore/budget.hpp"
 #include "sim/search/explore/report.hpp"
 #include "viz/web/browser.hpp"
 
 namespace lockstep::explore {
 namespace {
-
-constexpr double lock_test_seconds = 30;
 
 /// What `lockstep explore lock.lua` does.
 Json test_of_lock(const char* lua) {
@@ -28,19 +26,22 @@ Json test_of_lock(const char* lua) {
   options.counts_own_only = options.has_suite = options.stops_at_first = true;
   options.finishes = false;
   options.random_runs = usual_random_runs(done.scenario, options);
-  const Stopwatch stopwatch;
+  Budget budget;
   Options watched = options;
-  watched.should_stop = [&] { return stopwatch.seconds() >= lock_test_seconds; };
-  watched.progress = [](const Result& so_far) { browser_report_runs(static_cast<double>(so_far.runs())); };
+  watched.should_stop = [&] { return budget.is_spent(); };
+  watched.progress = [&](const Result& so_far) {
+    budget.note(so_far, options);
+    browser_report_runs(static_cast<double>(so_far.runs()));
+  };
   done.result = search(done.scenario, watched);
   finish(done.result, done.scenario, options);
 
   const Report report{done};
   std::ostringstream unused;
   const analysis::Verdict verdict = report.verdict();
-  Json answer = {{"result", verdict.passed()                                    ? "pass"
-                            : verdict.result == analysis::Verdict::Result::fail ? "fail"
-                                                                                : "error"},
+  Json answer = {{"result", verdict.passed()                                 ? "pass"
+                            : verdict.result == analysis::TestResult::failed ? "fail"
+                                                                             : "error"},
                  {"headline", report.summary().front()},
                  {"report", report.findings_text({unused, unused}) + report.incidents_text()},
                  {"runs", done.result.runs()},

@@ -8,6 +8,7 @@
 
 #include "sim/analysis/contract/contract.hpp"
 #include "sim/analysis/contract/obligation.hpp"
+#include "sim/analysis/observations.hpp"
 
 namespace lockstep::analysis {
 
@@ -28,5 +29,7 @@ using Usages = std::bitset<static_cast<std::size_t>(Usage::count)>;
 Usages usages_in(const Run& run);
 /// Phrases for what the contract allows and no run has done: "`extend` was never called".
 std::vector<std::string> unused_text(const Contract& contract, Usages used);
+/// Those that no run could have broken, each with the reason: "fencing (no lease had a fencing_token)".
+std::vector<std::string> unexercised_obligations(const Contract& contract, Usages used, const Observations& observed);
 
 }  // namespace lockstep::analysis

@@ -37,4 +37,17 @@ std::vector<std::string> unused_text(const Contract& contract, Usages used) {
   return phrases;
 }
 
+std::vector<std::string> unexercised_obligations(const Contract& contract, Usages used, const Observations& observed) {
+  std::vector<std::string> phrases;
+  const auto note = [&phrases](Obligation obligation, bool was_exercised, std::string_view reason) {
+    if (!was_exercised) phrases.push_back(std::string(name_of(obligation)) + " (" + std::string(reason) + ')');
+  };
+  note(Obligation::renewal, used[static_cast<std::size_t>(Usage::renewal)], "none was made");
+  note(Obligation::fencing, observed.has(Observation::second_token),
+       observed.has(Observation::token) ? "only one token" : "no lease had a fencing_token");
+  note(Obligation::fairness, contract.fair, "not promised");
+  note(Obligation::exclusion, observed.has(Observation::contention), "no clients competed");
+  return phrases;
+}
+
 }  // namespace lockstep::analysis

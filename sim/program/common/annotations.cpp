@@ -1,7 +1,6 @@
 #include "sim/program/common/annotations.hpp"
 
 #include "sim/program/common/junit.hpp"
-#include "sim/report/caveat_lines.hpp"
 #include "sim/report/table.hpp"
 
 namespace lockstep {
@@ -29,14 +28,14 @@ std::string property(std::string_view text) { return replaced(text, "%\r\n:,"); 
 
 std::string github_annotations(const Summary& summary, const std::string& changes) {
   std::string lines;
-  const auto add = [&](const std::string& level, const std::string& text) {
-    lines += "::" + level + " file=" + property(plain(summary.file)) + ",title=" + property(plain(summary.name)) + "::" +
-             message(plain(text) + "\n" + replay_command_of(summary, changes)) + "\n";
-  };
-  for (const JudgedExpectation& expectation : summary.expectations)
-    if (!expectation.held) add("error", "expected " + expectation.text + ", but " + expectation.found);
-  for (const analysis::Caveat& caveat : unintended_caveats(summary))
-    add(summary.is_strict ? "error" : "warning", caveat_line(caveat));
+  for (const analysis::TestCase& one : summary.test_verdict().cases) {
+    using Status = analysis::TestCase::Status;
+    if (one.status == Status::passed) continue;
+    lines += std::string(one.status == Status::note ? "::warning" : "::error") + " file=" + property(plain(summary.file)) +
+             ",title=" + property(plain(summary.name)) + "::" +
+             message((one.status == Status::not_tested ? "not tested: " : "") + plain(one.line()) + "\n" +
+                     (one.command.empty() ? replay_command_of(summary, changes) : one.command)) + "\n";
+  }
   return lines;
 }
 

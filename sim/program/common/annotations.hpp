@@ -9,8 +9,7 @@
 
 namespace lockstep {
 
-/// A line "::error file=..,title=..::.." for each expectation that did not hold, and a warning for each caveat
-/// that is not intended, which is an error too if the summary is strict.
+/// A line "::error file=..,title=..::.." for each case that failed or was not tested, and a warning for each other caveat.
 std::string github_annotations(const Summary& summary, const std::string& changes);
 std::string github_annotation(const FileError& error);
 

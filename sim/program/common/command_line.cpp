@@ -32,7 +32,7 @@ constexpr const char* program_examples =
     "  lockstep check my-scenario.json                         validate a file\n"
     "  lockstep choose --ttl 30s --takes 2s..40s               which lock for jobs of 2 to 40 s?\n"
     "  lockstep list algorithms                                the available locks\n\n"
-    "Exit status: 0 all as expected, 1 an expectation failed, 2 bad input or usage,\n"
+    "Exit status: 0 all as expected, 1 an expectation failed, 2 not tested, or bad input or usage,\n"
     "3 internal error, 130 interrupted.";
 constexpr const char* about_tests = "\n`./lockstep test`, in the source folder, builds and runs the tests.";
 

@@ -76,8 +76,9 @@ bool may_be_scenario(const std::string& file) {
   return scanning::stripped(text).starts_with('{') || text.starts_with("//");
 }
 
-ReadValues values_after_changes(const std::string& file, const std::vector<Change>& changes) {
+ReadValues values_after_changes(const std::string& file, const std::vector<Change>& changes, std::vector<Json>* unchanged = nullptr) {
   ReadValues values = read_values_of_file(file);
+  if (unchanged != nullptr) unchanged->push_back(values.json.value_or(Json()));
   for (const Change& change : changes) {
     if (!values.json) break;
     if (std::optional<Problem> problem = make_change(change, *values.json)) values.problems.push_back(*problem);
@@ -139,14 +140,15 @@ std::optional<Json> read_changed_values(const std::string& file, const std::vect
 }
 
 std::optional<std::vector<Scenario>> read_scenarios(const std::vector<std::string>& files, const Console& console,
-                                                    const std::vector<Change>& changes, std::vector<FileError>* errors) {
+                                                    const std::vector<Change>& changes, std::vector<FileError>* errors,
+                                                    std::vector<Json>* unchanged) {
   std::vector<Scenario> scenarios;
   bool all_sound = true;
   for (const std::string& file : files) {
     ReadResult result;
-    if (changes.empty()) {
+    if (changes.empty() && unchanged == nullptr) {
       result = read_scenario_file(file);
-    } else if (ReadValues values = values_after_changes(file, changes); values.problems.empty()) {
+    } else if (ReadValues values = values_after_changes(file, changes, unchanged); values.problems.empty()) {
       result = read_scenario_json(*values.json, file, directory_of(file));
     } else {
       result.problems = std::move(values.problems);

@@ -34,10 +34,12 @@ struct FileError {
 };
 
 /// Reads them all. Prints every problem of every file to the console's err and returns nothing if there is any.
-/// `changes` are made to each of them before it is read. `errors` gets what was printed.
+/// `changes` are made to each of them before it is read. `errors` gets what was printed, and `unchanged` each file's
+/// values before the changes.
 std::optional<std::vector<Scenario>> read_scenarios(const std::vector<std::string>& files, const Console& console,
                                                     const std::vector<Change>& changes = {},
-                                                    std::vector<FileError>* errors = nullptr);
+                                                    std::vector<FileError>* errors = nullptr,
+                                                    std::vector<Json>* unchanged = nullptr);
 
 /// Both steps for commands that take one file.
 std::optional<Scenario> read_one_scenario(const std::string& path, const CommandContext& context,

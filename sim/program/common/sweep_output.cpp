@@ -77,7 +77,7 @@ std::shared_ptr<SweepOutput> add_sweep_output(CLI::App& command) {
   command.add_flag("--quiet", output->quiet, "Print only problems")->excludes(json);
   command.add_flag("--details", output->details, "Of an experiment: also each interval, expectation and assumption");
   command.add_option("--junit", output->junit, "Also write the expectations as test cases there, in JUnit's XML")->type_name("OUT.xml");
-  command.add_flag("--strict", output->strict, "Also fail if a fault never fired, or an expectation was not exercised");
+  command.add_flag("--strict", output->strict, "Also fail on a caveat, such as a fault that changed nothing");
   return output;
 }
 
@@ -131,15 +131,6 @@ std::optional<std::string> publish(const SweepOutput& output, const SweepReport&
   note(write_rows(output.runs_csv, CsvRows::runs, report, shows_progress, console));
   note(write_rows(output.acquires_csv, CsvRows::acquires, report, shows_progress, console));
   return problems;
-}
-
-ExitStatus status_of(const SweepReport& report) {
-  if (!report.plan.rules.claim) return as_expected;
-  const bool all_yes = std::all_of(report.figures.begin(), report.figures.end(),
-                                   [](const PointFigures& point) { return point.decision == Decision::yes; });
-  for (std::size_t i = 0; i < report.figures.size(); ++i)
-    if (report.verdict(i).result == analysis::Verdict::Result::inconclusive) return expectation_failed;
-  return all_yes ? as_expected : expectation_failed;
 }
 
 }  // namespace lockstep

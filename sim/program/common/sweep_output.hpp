@@ -30,7 +30,4 @@ std::optional<std::string> wrong_with(const SweepOutput& output, const std::stri
 /// Prints and writes the report. Returns what went wrong, or nothing.
 std::optional<std::string> publish(const SweepOutput& output, const SweepReport& report, const Console& console);
 
-/// The exit status that a finished report means: 1 when a claim of --decide is false or undecided at some point.
-ExitStatus status_of(const SweepReport& report);
-
 }  // namespace lockstep

@@ -1,11 +1,11 @@
 #include "sim/program/check.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/run.hpp"
-#include "sim/sweep/engine/probability.hpp"
+#include "sim/sweep/experiment/whole_file.hpp"
 
 namespace lockstep {
 
-Action add_run(CLI::App& app, const CommandContext& context) { return add_run_with(app, context, judge_probabilities); }
+Action add_run(CLI::App& app, const CommandContext& context) { return add_run_with(app, context, experiment::add_many_runs); }
 
 std::vector<AddCommand> all_commands() {
   return {add_view, add_run, add_explain, add_export, add_list,

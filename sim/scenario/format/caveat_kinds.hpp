@@ -33,7 +33,8 @@ enum class CaveatKind : std::uint8_t {
   client_limit,
   workload_ended,
   partly_checked,
-  biased_metric
+  biased_metric,
+  unexpected_violation
 };
 
 struct CaveatWord {
@@ -45,9 +46,10 @@ struct CaveatWord {
 inline constexpr std::string_view check_subject = "CHECK";
 
 /// By CaveatKind.
-inline constexpr std::array<CaveatWord, 25> caveat_words = {{
+inline constexpr std::array<CaveatWord, 26> caveat_words = {{
     {"not_exercised", check_subject, "the run could not have violated a check of `never`"},
-    {"inconclusive", check_subject, "a `probability` held, but its runs could not have violated the check"},
+    {"inconclusive", check_subject,
+     "a `probability` held, but its runs were all alike, or could not have violated the check"},
     {"unfired_fault", "FAULT", "a fault never fired"},
     {"late_fault", "FAULT", "a fault began only after the clients were done"},
     {"no_grant", "", "no client acquired a lock"},
@@ -64,7 +66,8 @@ inline constexpr std::array<CaveatWord, 25> caveat_words = {{
      "a setting cannot take effect, such as a TTL that the server replaces. In a sweep, also a parameter (by its "
      "pointer) whose values all give the same runs"},
     {"unused_choices", "", "the run did not use all of its `choices`"},
-    {"no_expectation", "", "only with `--strict`: the file has neither an expectation nor an experiment"},
+    {"no_expectation", "",
+     "the file expects nothing. It counts only with `--strict`, or for a violation in a folder or in JUnit"},
     {"idle_fault", "FAULT", "the run is the same without the fault"},
     {"untested_fault", "FAULT", "the run is too long to be repeated without each of so many faults"},
     {"unused_part", "PART",
@@ -72,7 +75,7 @@ inline constexpr std::array<CaveatWord, 25> caveat_words = {{
     {"outage", "",
      "the run ends with a stuck lock or a holder that is long overdue, or too soon to tell whether the lock is stuck"},
     {"ignored_expectation", check_subject,
-     "an experiment's runs violate a `never` that stands outside of `experiment`"},
+     "only as a declaration: this `never` is about the file's own run, and not about the runs of a sweep"},
     {"overloaded", "", "clients arrive faster than they are served, so the queue grows to the end of the run"},
     {"client_limit", "", "arrivals were queued, because all `max_clients` clients were busy"},
     {"workload_ended", "",
@@ -80,6 +83,8 @@ inline constexpr std::array<CaveatWord, 25> caveat_words = {{
     {"partly_checked", "", "the run has so many arrivals that only its beginning is traced and checked"},
     {"biased_metric", "",
      "an expectation limits a cost that looks better than the lock is, such as waits without the many refusals"},
+    {"unexpected_violation", "",
+     "a check is violated, but the file expects no violation and says nothing about that check"},
 }};
 
 inline std::string_view name_of(CaveatKind kind) { return caveat_words.at(static_cast<std::size_t>(kind)).name; }

@@ -10,10 +10,6 @@ extern const ObjectSettings experiment_settings;
 extern const ObjectSettings experiment_figure_settings;
 extern const ObjectSettings experiment_expect_settings;
 
-/// Among Scenario::notes if the file has an experiment.
-inline constexpr std::string_view experiment_note =
-    "A single run ignores the file's experiment and its expectations: lockstep sweep runs them.";
-
 /// Documents a key whose value is such an object.
 constexpr Setting documented_object(std::string_view key, const ObjectSettings& object, std::string_view text) {
   Setting row(key, Shape{}, "", text);

@@ -171,7 +171,7 @@ ReadResult read_values(const Json& json, std::string file, std::string base_dire
     read_faults(root, reading);
     read_expect(root, reading);
     read_choices(root, scenario);
-    if (root.take("experiment")) reading.notes.emplace(experiment_note);
+    root.take("experiment");  // sim/sweep/engine reads it
     root.finish();
     check_rules(at, reading);
   }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/analysis/test_verdict.hpp"
 #include "sim/input/problem.hpp"
 #include "sim/scenario/format/number_bound.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
@@ -18,6 +19,23 @@ bool is_invariant(const NumberExpectation& expected, const Scenario& scenario) {
                                          "dropped_values"};
   return std::count(std::begin(counts), std::end(counts), expected.metric) > 0 && holds(expected, 0) &&
          !holds(expected, 1) && !holds(expected, 2) && known_metric(expected.metric, scenario);
+}
+
+/// A search that exercised nothing of what its file forbids has not tested that file.
+void require_exercise(const Scenario& scenario, analysis::Verdict& verdict) {
+  std::vector<JudgedExpectation> judged;
+  for (const analysis::CheckVerdict& one : verdict.checks) {
+    if (std::count(scenario.expect.never.begin(), scenario.expect.never.end(), one.check) == 0) continue;
+    judged.push_back({.text = fmt::format("never {}", name_of(one.check)),
+                      .checks = CheckSet().set(static_cast<std::size_t>(one.check))});
+    if (one.status == analysis::CheckStatus::not_exercised)
+      set_not_exercised(judged.back(), one.reason, scenario.expect);
+  }
+  for (const analysis::TestCase& one : analysis::decide(judged, {}, {}, scenario.expect, {}).cases)
+    if (one.status == analysis::TestCase::Status::not_tested && verdict.passed()) {
+      verdict.result = analysis::TestResult::not_tested;
+      verdict.reason = one.message + ". " + one.remedy;
+    }
 }
 
 }  // namespace
@@ -68,17 +86,19 @@ analysis::Verdict verdict_of(const Scenario& scenario, const Options& options, c
   else if (options.required_faults > 0 && !result.is_complete(options.required_faults))
     basis.gap = fmt::format("the search with {} fault{} is not complete", options.required_faults,
                             options.required_faults == 1 ? "" : "s");
+  else if (!result.is_complete(std::min<std::size_t>(result.coverage.size(), 1)))
+    basis.gap = result.races.is_complete() ? "the search of single faults is not complete"
+                                           : "the search for races is not complete";
   Scenario as_run = scenario;
   as_run.duration = result.horizon;
   analysis::Verdict verdict = analysis::verdict_of(as_run, basis);
   if (!basis.has_failure && basis.gap.empty() && basis.violated.any()) {  // a shared limit has exercised its check
-    verdict.result = analysis::Verdict::Result::pass;
+    verdict.result = analysis::TestResult::held;
     verdict.reason.clear();
   }
   if (options.only_expectations) verdict.checks.clear();
+  if (verdict.passed() && options.checks.none() && options.expectations.empty()) require_exercise(scenario, verdict);
   if (!verdict.passed()) return verdict;
-  if (!result.coverage.empty() && !result.is_complete(1))
-    verdict.caveats.emplace_back("the search of single faults is not complete");
   if (result.keeps_starts) verdict.caveats.emplace_back("no client's start time could be searched");
   for (const analysis::CheckVerdict& one : verdict.checks)
     if (one.check == Check::mutual_exclusion && !one.reason.empty()) verdict.caveats.push_back(one.reason);

@@ -86,9 +86,10 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
   const std::string lock = options.name == command_algorithm ? "The library's lock" : title_of_lock(options);
   const std::string caveats =
       fmt::format("{}{}", verdict.caveats.empty() ? "" : ", but ", fmt::join(verdict.caveats, ", and "));
-  if (verdict.result == analysis::Verdict::Result::inconclusive)
-    return result.incidents.empty() || result.violations() > 0 ? fmt::format("No verdict: {}.", verdict.reason)
-                                                               : "No violation found, but some runs have no verdict.";
+  if (verdict.result == analysis::TestResult::not_tested)
+    return result.incidents.empty() || result.violations() > 0
+               ? fmt::format("Not tested: {}.", verdict.reason)
+               : "Not tested: some runs have no verdict, and the others no violation.";
   if (result.violations() == 0) return fmt::format("No violation found{}.", caveats);
   const Finding& first = result.findings.front();
   // The findings may not all fit the screen.
@@ -135,9 +136,14 @@ std::string stop_text(bool is_interrupted) {
 }
 
 /// The headline, and the warnings about it.
-std::vector<std::string> opening_of(const Exploration& search, const analysis::Verdict& verdict, bool is_interrupted) {
+std::vector<std::string> opening_of(const Exploration& search, const analysis::Verdict& verdict, bool is_interrupted,
+                                    double seconds) {
   std::vector<std::string> lines = {headline_of(search, verdict)};
-  if (search.result.is_cut_short) lines.push_back(stop_text(is_interrupted));
+  if (search.result.is_cut_short && !is_interrupted && verdict.result == analysis::TestResult::not_tested)
+    lines.push_back(fmt::format("The time budget{} ended the search. Raise it with --budget, or search fewer --faults.",
+                                seconds < 1 ? "" : fmt::format(" of {:.0f} s", seconds)));
+  else if (search.result.is_cut_short)
+    lines.push_back(stop_text(is_interrupted));
   for (const std::string& warning : search.result.warnings) lines.push_back("Warning: " + warning);
   return lines;
 }
@@ -158,6 +164,12 @@ std::vector<std::string> omissions_of(const Exploration& search, const analysis:
   if (const std::string idle = verdict.not_exercised_text(); !idle.empty())
     lines.push_back("Not exercised: " + idle + ".");
   const Result& result = search.result;
+  if (result.is_judged && !result.programs.empty() && result.own_failures() == 0 &&
+      result.observed.has(analysis::Observation::grant))
+    if (const auto idle =
+            analysis::unexercised_obligations(result.programs.front().contract, result.used, result.observed);
+        !idle.empty())
+      lines.push_back(fmt::format("Obligations not exercised: {}.", fmt::join(idle, "; ")));
   if (result.is_judged && !result.programs.empty() && !search.options.has_suite && result.own_failures() == 0 &&
       (search.options.counts_own_only || find_algorithm(search.scenario.algorithm.name)->terms_are_declared))
     if (const auto unused = analysis::unused_text(result.programs.front().contract, result.used); !unused.empty())
@@ -342,7 +354,7 @@ std::string Report::file_of_incident(std::size_t index) const {
 
 std::vector<std::string> Report::summary() const {
   const analysis::Verdict found = verdict();
-  std::vector<std::string> lines = opening_of(search, found, is_interrupted);
+  std::vector<std::string> lines = opening_of(search, found, is_interrupted, seconds);
   if (has_searched(search.result))
     lines.insert(lines.end(), {timing_text(search.result), coverage_text(search.result)});
   if (std::string rest = remaining_text(search.result, seconds); !rest.empty()) lines.push_back(std::move(rest));
@@ -357,7 +369,7 @@ TextPage Report::page_for(const Console& console) const {
   page.heading("Verdict");
   const analysis::Verdict found = verdict();
   const RunCounts counts = console.is_brief ? RunCounts::total : RunCounts::each;
-  for (const std::string& line : opening_of(search, found, is_interrupted)) page.paragraph(line);
+  for (const std::string& line : opening_of(search, found, is_interrupted, seconds)) page.paragraph(line);
   if (result.violations() > 0 && result.findings.front().breach) page.part(Shown::in_details);  // no good news to limit
   for (const std::string& line : omissions_of(search, found)) page.paragraph(line);
   if (result.violations() == 0) write_scope(page, search, found, seconds, counts);
@@ -497,7 +509,7 @@ std::string Report::junit_xml() const {
   for (std::size_t faults = 1; faults <= result.coverage.size(); ++faults)
     suite.cases.push_back({"the search with " + counted(faults, "fault") + " is complete",
                            result.is_complete(faults)                 ? Outcome::pass
-                           : faults <= search.options.required_faults ? Outcome::failure
+                           : faults <= search.options.required_faults ? Outcome::error
                                                                       : Outcome::skipped,
                            coverage_text(result)});
   if (result.is_cut_short)

@@ -46,13 +46,13 @@ std::string answer_to_claim(const SweepReport& report) {
                                         claim.below ? "less" : "more", percent(claim.bound));
   const auto count = [&](Decision decision) {
     return std::count_if(report.figures.begin(), report.figures.end(),
-                         [decision](const PointFigures& point) { return point.decision == decision; });
+                         [decision](const PointFigures& point) { return point.answer() == decision; });
   };
   if (report.figures.size() > 1)
     return fmt::format("{}? Yes at {} of {} settings, no at {}, undecided at {}.", asked,
                        count(Decision::yes), report.figures.size(), count(Decision::no), count(Decision::undecided));
   const PointFigures& point = report.figures.front();
-  const std::string decided = point.decision == Decision::undecided ? "Undecided"
+  const std::string decided = point.answer() == Decision::undecided ? "Undecided"
                               : fmt::format("{}, with {} confidence", point.decision == Decision::yes ? "Yes" : "No",
                                             percent(claim.confidence));
   return fmt::format("{}? {}: observed in {} of {} runs.", asked, decided, point.checks[plan.hit].runs, point.runs);
@@ -203,7 +203,10 @@ std::string answers_to_questions(const SweepReport& report) {
       const NumberFigures& number = report.figures[point].numbers[i];
       return number.share ? number.share->interval : number.pooled ? number.pooled->estimate().interval : Interval{};
     };
-    const bool is_clear = interval(least).high < interval(most).low;
+    const auto needs_runs = [&](std::size_t point) {
+      return !asked.bound && report.figures[point].numbers[i].pooled.value_or(Pooled()).runs_needed > 0;
+    };
+    const bool is_clear = interval(least).high < interval(most).low && !needs_runs(least) && !needs_runs(most);
     if (report.figures.size() > 1 && !is_clear)
       text += fmt::format(" at most, and {}{} at least: the difference may be chance", asked.bound ? "in " : "",
                           found_at(report, i, least));
@@ -222,7 +225,7 @@ std::pair<std::size_t, std::string> lack_of_evidence(const SweepReport& report) 
   std::string why;
   for (std::size_t i = 0; i < report.figures.size(); ++i) {
     const analysis::Verdict verdict = report.verdict(i);
-    if (verdict.result != analysis::Verdict::Result::inconclusive || count++ > 0) continue;
+    if (verdict.result != analysis::TestResult::not_tested || count++ > 0) continue;
     why = report.plan.hit == any_check ? verdict.reason : "the runs did not exercise " + verdict.not_exercised_text();
   }
   return {count, why};

@@ -1,6 +1,7 @@
 // A scenario's key "experiment" as data. docs/guides/experiments.md explains it.
 #pragma once
 
+#include "sim/analysis/expectations.hpp"
 #include "sim/sweep/engine/experiment_figures.hpp"
 #include "sim/sweep/engine/plan.hpp"
 
@@ -16,14 +17,15 @@ struct VariantSpec {
 
 /// One assertion about the runs of a variant.
 struct ExperimentExpectation {
-  enum class Kind : std::uint8_t { never, sometimes, probability, number };
+  using Kind = JudgedExpectation::Kind;
 
   Kind kind{};
   std::optional<std::string> variant{};  ///< nothing: each of them
   std::vector<Variation> at{};           ///< the points with one of these values, for each of these parameters
   std::size_t hit = any_check;
   Claim claim{};
-  std::string bound{};  ///< on a number: "acquisitions >= 2"
+  std::string bound{};         ///< on a number: "acquisitions >= 2"
+  bool needs_all_runs = true;  ///< false for one from outside of "experiment", where the file does not say how many
 };
 
 struct ExperimentSpec {

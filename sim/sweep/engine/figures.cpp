@@ -126,7 +126,8 @@ PointFigures figures_of(const SweepPlan& plan, const PointResult& result) {
 
 std::string NumberFigures::words(MetricUnit unit) const {
   if (!pooled) return "-";
-  return (pooled->is_lower_bound ? "\u2265 " : "") + mean_words(pooled->estimate(), unit);
+  return (pooled->is_lower_bound ? "\u2265 " : "") + mean_words(pooled->estimate(), unit) +
+         (pooled->runs_needed > 0 ? " (" + runs_needed_words(*pooled) + ")" : "");
 }
 
 bool SweepReport::seen(std::size_t check) const {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/analysis/verdict.hpp"
+#include "sim/analysis/test_verdict.hpp"
 #include "sim/report/plain_numbers.hpp"
 #include "sim/sweep/engine/pooled.hpp"
 #include "sim/sweep/engine/schedule.hpp"
@@ -62,6 +62,10 @@ struct PointFigures {
   std::uint64_t unserved = 0;  ///< see Tally
   analysis::CaveatEvidence evidence{};
   CostTally costs{};
+
+  /// The decision, unless a yes rests on identical runs.
+  Decision answer() const { return decision == Decision::yes && all_alike ? Decision::undecided : decision; }
+  bool is_overloaded() const { return evidence.queue_grows == true || costs.load.is_overloaded(); }
 };
 
 inline constexpr std::array<std::string_view, 4> latency_names = {"p50", "p90", "p99", "max"};
@@ -81,6 +85,8 @@ struct SweepReport {
   std::string provenance = {};
   std::array<bool, check_slots> unrecorded = {};  ///< checks that the stored runs did not make; their zeros mean nothing
   bool settings_are_known = true;               ///< whether the points' scenarios are those that were run
+  std::vector<JudgedExpectation> own_run{};     ///< what the file expects beside the sweep's runs
+  analysis::TestRules rules{};
 
   /// Whether the check found anything at any point.
   bool seen(std::size_t check) const;

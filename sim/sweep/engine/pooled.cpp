@@ -24,6 +24,36 @@ double half_width(const std::vector<double>& influence, double confidence) {
   return student_quantile(static_cast<double>(influence.size() - 1), confidence) * standard_error(influence);
 }
 
+/// Cochran's rule ("Sampling Techniques", 2.15): the mean of n values is near enough to normal if n is 25 times their
+/// squared skewness. This is the n that the groups would need; 0 if they agree.
+double groups_needed(const std::vector<double>& influence) {
+  double squares = 0, cubes = 0;
+  for (const double one : influence) {
+    squares += one * one;
+    cubes += one * one * one;
+  }
+  return squares > 0 ? 25 * static_cast<double>(influence.size()) * cubes * cubes / (squares * squares * squares) : 0;
+}
+
+/// The standard deviation of the groups' own values, as a part of `value`.
+double relative_spread(const std::vector<double>& influence, double value) {
+  if (influence.size() < 2 || value <= 0) return 0;
+  return standard_error(influence) * std::sqrt(static_cast<double>(influence.size() - 1)) / value;
+}
+
+/// For Pooled::runs_needed of a mean. Any queue makes groups a little skewed, and by chance more so. That misleads only
+/// if they also differ a lot, and if it is the large ones that stand out.
+std::uint64_t runs_needed_for(const Pooled& mean, std::uint64_t runs) {
+  constexpr double harmless_spread = 0.15;
+  if (relative_spread(mean.influence, mean.value) <= harmless_spread) return 0;
+  const auto [least, most] = std::minmax_element(mean.influence.begin(), mean.influence.end());
+  const double groups = groups_needed(mean.influence);
+  if (groups <= run_groups || *most < -*least) return 0;
+  const double needed = groups * static_cast<double>(runs) / static_cast<double>(mean.influence.size());
+  const double unit = std::pow(10.0, std::floor(std::log10(needed)) - 1);  // it is not known to more than two digits
+  return static_cast<std::uint64_t>(std::ceil(needed / unit) * unit);
+}
+
 /// The quotient of the sums, linearised as in Cochran's "Sampling Techniques" (1977), 6.3. Needs: the divisor is not 0.
 Pooled quotient_of_groups(std::span<const cost::Quotient> groups, double unit) {
   Wide part = 0, whole = 0;
@@ -59,6 +89,16 @@ Pooled share_up_to(const std::vector<cost::SparseHistogram>& waits, std::size_t 
   return quotient_of_groups(groups, 1);
 }
 
+Pooled mean_wait_of(const std::vector<cost::SparseHistogram>& waits, std::uint64_t runs) {
+  std::vector<cost::Quotient> groups(groups_in(runs));
+  for (std::size_t i = 0; i < groups.size(); ++i)
+    for (const Histogram::Bucket& bucket : waits[i].buckets) {
+      groups[i].part += static_cast<Wide>(Histogram::middle_of(bucket.index)) * bucket.count;
+      groups[i].whole += bucket.count;
+    }
+  return quotient_of_groups(groups, 1);
+}
+
 /// Woodruff's interval (1952): that of the share of waits up to the percentile, read back through their distribution.
 std::optional<Pooled> percentile_of(std::int64_t rank, const CostTally& tally, std::uint64_t runs, double confidence) {
   cost::SparseHistogram all;
@@ -83,11 +123,16 @@ std::optional<Pooled> percentile_of(std::int64_t rank, const CostTally& tally, s
     for (const double one : share.influence)
       pooled.influence.push_back(half > 0 ? -one / half * pooled.interval->width() / 2 : 0);
     if (half == 0) pooled.resolution = pooled.interval->width() / 2;
+    // A long tail does not reach a percentile such as the median, beyond which all groups have about as many waits.
+    constexpr double even_spread = 1.0 / 3;
+    if (relative_spread(share.influence, 1 - share.value) > even_spread)
+      pooled.runs_needed = runs_needed_for(mean_wait_of(tally.waits, runs), runs);
   }
   // If each unfinished wait turned out longer than all others, would that move it out of its interval?
   const std::uint64_t granted = tally.granted.count();
   pooled.is_lower_bound = granted < count && (place > granted || static_cast<double>(tally.granted.value_at(place)) >
                                                                      pooled.estimate().interval.high);
+  if (pooled.runs_needed > 0) pooled.interval.reset();
   return pooled;
 }
 
@@ -130,6 +175,10 @@ bool is_maximum(std::string_view metric) {
 
 }  // namespace
 
+std::string runs_needed_words(const Pooled& pooled) {
+  return "needs at least " + grouped(pooled.runs_needed) + " runs";
+}
+
 std::optional<Pooled> pooled_of(const NumberQuestion& question, std::size_t index, const Tally& tally,
                                 double confidence) {
   using Kind = CostMetric::Kind;
@@ -151,6 +200,7 @@ std::optional<Pooled> pooled_of(const NumberQuestion& question, std::size_t inde
   } else if (kind == Kind::served) {
     pooled = quotient_of_groups(groups, 1);
     pooled.method = "share of all acquires";
+    pooled.is_share_of_acquires = true;
     if (tally.runs > 1) pooled.interval = interval_of_share(pooled, whole, tally.runs, confidence);
   } else if (kind == Kind::mean_wait || kind == Kind::messages_per_grant) {
     pooled = quotient_of_groups(groups, 1);
@@ -165,17 +215,30 @@ std::optional<Pooled> pooled_of(const NumberQuestion& question, std::size_t inde
     pooled.value = exact.value;
     pooled.influence = exact.influence;
   }
+  // Shares and counts have intervals of their own for what is rare.
+  if (question.unit == MetricUnit::duration || kind == Kind::messages_per_grant)
+    pooled.runs_needed = runs_needed_for(pooled, tally.runs);
+  if (pooled.runs_needed > 0) pooled.interval.reset();
   pooled.is_lower_bound = sums.lower_bounds > 0;
   return pooled;
 }
 
 Pooled paired_difference(const Pooled& one, const Pooled& other, double confidence) {
   Pooled difference{.value = one.value - other.value, .influence = one.influence};
-  if (one.influence.size() < 2 || other.influence.size() < 2) return difference;
+  difference.runs_needed = std::max(one.runs_needed, other.runs_needed);
+  if (one.influence.size() < 2 || other.influence.size() < 2 || difference.runs_needed > 0) return difference;
   difference.influence.resize(std::max(one.influence.size(), other.influence.size()));
   for (std::size_t i = 0; i < other.influence.size(); ++i) difference.influence[i] -= other.influence[i];
   const double half = half_width(difference.influence, confidence) + std::hypot(one.resolution, other.resolution);
   difference.interval = {difference.value - half, difference.value + half};
+  // If the sides differ in no run or in a few, the pairs say too little. Each side's own interval allows for what it
+  // has not seen, so they are combined (Newcombe, 1998).
+  if (one.is_share_of_acquires && (half == 0 || groups_needed(difference.influence) > run_groups)) {
+    const Interval own = one.estimate().interval, others = other.estimate().interval;
+    difference.interval = {
+        difference.value - std::max(half, std::hypot(one.value - own.low, others.high - other.value)),
+        difference.value + std::max(half, std::hypot(own.high - one.value, other.value - others.low))};
+  }
   return difference;
 }
 

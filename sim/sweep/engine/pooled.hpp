@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -13,7 +14,7 @@ namespace lockstep {
 
 struct Pooled {
   double value = 0;  ///< a time in ns, a share from 0 to 1
-  /// Nothing: it is a maximum, there is one run, or all runs agree on something that is no count.
+  /// Nothing: it is a maximum, there is one run, all runs agree on something that is no count, or more runs are needed.
   std::optional<Interval> interval{};
   bool is_lower_bound = false;
   std::string_view method{};  ///< "mean over runs", "of all waits"
@@ -21,10 +22,16 @@ struct Pooled {
   std::vector<double> influence{};
   double resolution = 0;  ///< so far may the histogram have moved the value
   bool is_mean_of_runs = false;
+  bool is_share_of_acquires = false;
+  /// Not 0: a few runs carry the tail, so an interval would mostly miss. It needs at least so many runs.
+  std::uint64_t runs_needed = 0;
 
   /// With an interval of no width where there is none.
   Estimate estimate() const { return {value, interval.value_or(Interval{value, value})}; }
 };
+
+/// "needs at least 310 runs".
+std::string runs_needed_words(const Pooled& pooled);
 
 /// Of the question with this index. Nothing: no run has the metric.
 std::optional<Pooled> pooled_of(const NumberQuestion& question, std::size_t index, const Tally& tally,

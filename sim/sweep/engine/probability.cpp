@@ -1,5 +1,7 @@
 #include "sim/sweep/engine/probability.hpp"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "sim/analysis/caveats.hpp"
@@ -11,10 +13,12 @@
 
 namespace lockstep {
 
-std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, const RunOptions& options,
-                                                   std::size_t jobs, const std::function<bool()>& is_interrupted) {
-  std::vector<analysis::Caveat> ignored;
-  return judge_probabilities(scenario, options, jobs, is_interrupted, ignored);
+void doubt_identical_runs(JudgedExpectation& judged, const PointFigures& figures, const Expectations& declared) {
+  if (judged.outcome != JudgedExpectation::Outcome::held || !figures.all_alike) return;
+  set_not_exercised(judged, "every seed gave the same result, so the runs tested only one timing", declared);
+  judged.outcome = JudgedExpectation::Outcome::undecided;
+  judged.was_exercised = true;
+  judged.remedy = "Draw delays, start times or faults from a distribution, or search with explore";
 }
 
 std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, const RunOptions& options,
@@ -47,29 +51,36 @@ std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, con
     const PointResult result = schedule.result(0);
     const CheckTally& check = result.tally.checks[plan.hit];
     const Interval bounds = decided_bounds(check.runs, result.tally.runs, plan.confidence);
-    JudgedExpectation one;
-    one.text = fmt::format("probability {} {}", hit_name(plan.hit), expectation.claim.text);
-    one.voided_by = IntendedCaveat{CaveatKind::inconclusive, std::string(hit_name(plan.hit))};
-    one.held = result.decision == Decision::yes;
+    using enum JudgedExpectation::Outcome;
+    JudgedExpectation one{.text = fmt::format("probability {} {}", hit_name(plan.hit), expectation.claim.text),
+                          .outcome = result.decision == Decision::yes ? held : result.decision == Decision::no ? failed : undecided,
+                          .kind = JudgedExpectation::Kind::probability,
+                          .checks = analysis::checks_named(hit_name(plan.hit)),
+                          .expects_violation = !expectation.claim.below};
     one.found = fmt::format("found {} of {} runs: ", check.runs, result.tally.runs);
     const bool is_below = expectation.claim.below == (result.decision == Decision::yes);
     if (result.decision == Decision::undecided) {
-      one.found += fmt::format("undecided, from {} to {}", short_number(bounds.low), short_number(bounds.high));
+      one.found += fmt::format("from {} to {}", short_number(bounds.low), short_number(bounds.high));
+      one.remedy = R"(Raise "runs" in "expect")";
     } else {
       one.found +=
           fmt::format("{} {}", is_below ? "below" : "above", short_number(is_below ? bounds.high : bounds.low));
     }
     const SweepReport report = report_of(plan, points, schedule, "");
-    if (const std::string gap = report.verdict(0).reason; !gap.empty()) {
+    if (const std::string gap = report.verdict(0).reason; !gap.empty() && one.held())
+      set_not_exercised(one, gap, scenario.expect);
+    else if (!gap.empty())
       one.found += ", but " + gap;
-      if (one.held)
-        caveats.push_back(analysis::caveat_about(scenario.expect, CaveatKind::inconclusive, std::string(hit_name(plan.hit)),
-                                                 one.text + " held, but " + gap));
-    }
-    if (!one.held && !check.examples.empty())
-      one.found += fmt::format("; one of them: {} run {}{} --seed {}", program_name(),
-                               shell_word(scenario.file) + lock_command_flag(),
-                               options.changes, replication_seed(points.front().scenario.seed, check.examples.front()));
+    doubt_identical_runs(one, report.figures.front(), scenario.expect);
+    apply_caveats(one, caveats);
+    if (one.outcome == failed && expectation.claim.below && !check.examples.empty())
+      one.command = fmt::format("{} run {}{} --seed {}", program_name(), shell_word(scenario.file) + lock_command_flag(),
+                                options.changes, replication_seed(points.front().scenario.seed, check.examples.front()));
+    const std::vector<std::uint64_t>& unfired = report.figures.front().unfired_faults;
+    for (analysis::Caveat& caveat : caveats)
+      caveat.voids_pass &= std::any_of(unfired.begin(), unfired.end(), [&](std::uint64_t fault) {
+        return std::count(caveat.subjects.begin(), caveat.subjects.end(), scenario.faults[static_cast<std::size_t>(fault)].name) > 0;
+      });
     judged.push_back(std::move(one));
   }
   return judged;

@@ -61,7 +61,6 @@ class SweepCaveats {
       for (const analysis::CountedCaveat& one : figures().evidence.common) add_common(one);
       if (!is_one_run()) add_early_ends();
       if (!is_one_run()) add_unserved_clients();
-      add_ignored_expectations();
     }
     for (Caveat& one : caveats_of_setup(scenario(), expect_, is_done ? figures().evidence.use : analysis::PartUse()))
       if (report_.settings_are_known) found_.push_back(std::move(one));
@@ -81,18 +80,6 @@ class SweepCaveats {
     return found_.emplace_back(analysis::caveat_about(expect_, kind, subject, std::move(text)));
   }
 
-  /// Whether the experiment has its own expectation about the check, for this variant. `allows`: one that lets it be
-  /// violated.
-  bool experiment_judges(Check check, bool allows) const {
-    using Kind = ExperimentExpectation::Kind;
-    const std::string& variant = report_.points[point_].variant;
-    return std::any_of(file_.expectations.begin(), file_.expectations.end(), [&](const ExperimentExpectation& one) {
-      return one.variant.value_or(variant) == variant && one.kind != Kind::number &&
-             !(allows && one.kind == Kind::never) &&
-             analysis::checks_named(hit_name(one.hit))[static_cast<std::size_t>(check)];
-    });
-  }
-
   std::string in_sample(const analysis::CountedCaveat& one) const {
     if (is_one_run()) return one.text;
     const std::uint64_t sample = figures().evidence.runs;
@@ -106,11 +93,14 @@ class SweepCaveats {
     const analysis::CountedCaveat& outages = figures().evidence.outages;
     if (outages.runs == 0) return;
     const auto is_expected = [this](Check check) {
-      return figures().checks[static_cast<std::size_t>(check)].runs > 0 && experiment_judges(check, true);
+      return figures().checks[static_cast<std::size_t>(check)].runs > 0 &&
+             experiment_judges(file_, report_.points[point_].variant, check, true);
     };
-    add(CaveatKind::outage, "", in_sample(outages)).is_intended =
-        analysis::expects_outage(expect_, outages.subjects) || is_expected(Check::stuck_lock) ||
-        is_expected(Check::deadlock) || is_expected(Check::never_ran);
+    Caveat& caveat = add(CaveatKind::outage, "", in_sample(outages));
+    if (figures().checks[static_cast<std::size_t>(Check::stuck_lock)].runs == 0)
+      caveat.duration_needed = outages.duration_needed;
+    caveat.is_intended = analysis::expects_outage(expect_, outages.subjects) || is_expected(Check::stuck_lock) ||
+                         is_expected(Check::deadlock) || is_expected(Check::never_ran);
   }
 
   /// One that lasts beyond the warm-up may be meant as a steady state, but the outage at its start is still left out.
@@ -143,8 +133,9 @@ class SweepCaveats {
       if (one.bound) analysis::add_caveats_of_bound(*one.bound, scenario(), expect_, figures().costs.load, found_);
     add_faults_in_warm_up(std::any_of(asked.begin(), asked.end(),
                                       [](const NumberQuestion& one) { return one.metric == "longest_outage"; }));
-    for (Caveat& one : analysis::caveats_of_load(scenario(), expect_, figures().costs.load,
-                                                 length_of_run(scenario(), report_.plan.until), needs_lasting_work))
+    for (Caveat& one :
+         analysis::caveats_of_load(scenario(), expect_, figures().costs.load, figures().evidence.queue_grows,
+                                   length_of_run(scenario(), report_.plan.until), needs_lasting_work))
       found_.push_back(std::move(one));
   }
 
@@ -167,9 +158,10 @@ class SweepCaveats {
               ? fmt::format("{} changed nothing in a sample of {} runs", name, evidence.fault_runs)
               : name + " changed nothing in any run");
     } else if (std::binary_search(figures().unfired_faults.begin(), figures().unfired_faults.end(), fault)) {
-      add(effect == FaultEffect::late ? CaveatKind::late_fault : CaveatKind::unfired_fault, spec.name,
-          name + " never fired while a client was active")
-          .is_intended |= analysis::is_declared(expect_, CaveatKind::unfired_fault, spec.name);
+      Caveat& caveat = add(effect == FaultEffect::late ? CaveatKind::late_fault : CaveatKind::unfired_fault, spec.name,
+                           name + " never fired while a client was active");
+      caveat.is_intended |= analysis::is_declared(expect_, CaveatKind::unfired_fault, spec.name);
+      analysis::mark_untested(caveat, spec, scenario());
     }
   }
 
@@ -223,17 +215,6 @@ class SweepCaveats {
       add(CaveatKind::never_acquired, "", text).is_intended = declares_unserved();
   }
 
-  void add_ignored_expectations() {
-    for (const Check check : expect_.never) {
-      if (!report_.plan.is_experiment() || figures().checks[static_cast<std::size_t>(check)].runs == 0 ||
-          experiment_judges(check, false))
-        continue;
-      add(CaveatKind::ignored_expectation, std::string(name_of(check)),
-          fmt::format(R"(some runs violate "never {}", but a sweep judges only the "expect" inside of "experiment")",
-                      title_of(check)));
-    }
-  }
-
   const SweepReport& report_;
   const ExperimentSpec file_;
   Duration longer_{0};                                       // shows what the runs of any point miss
@@ -245,6 +226,15 @@ class SweepCaveats {
 };
 
 }  // namespace
+
+bool experiment_judges(const ExperimentSpec& file, const std::string& variant, Check check, bool allows) {
+  using Kind = ExperimentExpectation::Kind;
+  return std::any_of(file.expectations.begin(), file.expectations.end(), [&](const ExperimentExpectation& one) {
+    return one.variant.value_or(variant) == variant && one.kind != Kind::number &&
+           !(allows && one.kind == Kind::never) &&
+           analysis::checks_named(hit_name(one.hit))[static_cast<std::size_t>(check)];
+  });
+}
 
 bool is_finished(const SweepReport& report) {
   return std::none_of(report.figures.begin(), report.figures.end(),

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "sim/analysis/caveats.hpp"
+#include "sim/sweep/engine/experiment_file.hpp"
 #include "sim/sweep/engine/figures.hpp"
 
 namespace lockstep::experiment {
@@ -12,6 +13,10 @@ std::vector<std::vector<analysis::Caveat>> caveats_by_point(const SweepReport& r
 
 /// The scenario's own "expect", as far as it bears on caveats. The points of an experiment do not have it.
 Expectations own_expectations(const SweepReport& report, std::size_t point);
+
+/// Whether the experiment has its own expectation about the check, for this variant. `allows`: one that lets it be
+/// violated.
+bool experiment_judges(const ExperimentSpec& file, const std::string& variant, Check check, bool allows);
 
 /// Whether each point's runs came out the same for all values of the parameter, in all of its variant. `is_exact`:
 /// event by event. Needs: all points are finished.

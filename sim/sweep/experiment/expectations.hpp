@@ -1,37 +1,19 @@
-// An experiment's expectations, each judged for each variant that it is about.
+// What a file expects of a sweep, each expectation judged for each variant that it is about.
 #pragma once
 
 #include "sim/sweep/engine/figures.hpp"
 
 namespace lockstep::experiment {
 
-struct Judged {
-  /// From the best to the worst.
-  enum class Outcome : std::uint8_t {
-    held,
-    left_out,       ///< the command line selected none of its points
-    not_exercised,  ///< it held, but no run could have broken it
-    undecided,      ///< there are too few runs, so far or in all
-    failed
-  };
+using Judged = JudgedExpectation;
 
-  std::string text;  ///< "Fenced: never stale write"
-  Outcome outcome = Outcome::held;
-  std::string found{};                ///< "3 of 200 runs with TTL 5s"; empty if it held
-  std::string command{};              ///< replays a run that breaks it; may be empty
-  std::vector<std::size_t> points{};  ///< those that it is about
-  IntendedCaveat caveat{};            ///< declares that it is not exercised
-  bool is_intended = false;           ///< the scenario has that declaration
-
-  bool fails(bool is_strict) const {
-    return outcome >= (is_strict && !is_intended ? Outcome::left_out : Outcome::undecided);
-  }
-};
-
-/// "held", "not exercised".
-std::string_view name_of(Judged::Outcome outcome);
-
+/// Those of the file's own run, its "never" in the sweep's runs, the experiment's, and the claim of --decide.
 std::vector<Judged> judge(const SweepReport& report);
+
+/// By some run at some point.
+CheckSet violated_in(const SweepReport& report);
+
+analysis::TestVerdict test_verdict(const SweepReport& report);
 
 /// An "expect" that the runs of a variant meet: never a chosen check where it held, sometimes one that was violated,
 /// and a probability where it was violated clearly less often than with another variant.

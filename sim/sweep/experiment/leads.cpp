@@ -82,6 +82,7 @@ class LeadTeller {
   }
   std::string with_interval(std::size_t point) const {
     const chart::Cell cell = cell_of(report_, point, measure_);
+    if (pooled(point).runs_needed > 0) return cell.text + " (an interval " + cell.interval + ")";
     return pooled(point).interval ? cell.text + " (" + cell.interval + ")" : cell.text;
   }
 
@@ -184,6 +185,7 @@ class LeadTeller {
     if (lead.interval && size(lead.interval->low) != size(lead.interval->high))
       words += " (" + chart::interval_text(*lead.interval, measure_.unit) + ")";
     if (!lead.interval) words += report_.figures[best].runs == 1 ? " in this one run" : " in these runs";
+    if (lead.runs_needed > 0) words += " (an interval " + runs_needed_words(lead) + ")";
     if (is_unsure(best)) words += ", but the end of the runs cut it short";
     return next == last ? words : fmt::format("{}; {} has {}", words, variant(last), text(last));
   }

@@ -184,6 +184,7 @@ chart::Cell cell_of(const SweepReport& report, std::size_t point, const Measure&
       basis = is_mean ? fmt::format("mean of {} runs", number.runs) : fmt::format("{} runs together", figures.runs);
       if (!number.pooled->interval)
         no_interval = figures.runs == 1                              ? "one run"
+                      : number.pooled->runs_needed > 0               ? runs_needed_words(*number.pooled)
                       : number.pooled->influence.empty() && !is_mean ? "the largest seen"
                                                                      : "same in all runs";
     }

@@ -151,7 +151,9 @@ std::vector<analysis::Caveat> caveats_of(const SweepReport& report) {
     // These may begin with the name of a process.
     const bool keeps_case =
         caveat.kind == CaveatKind::unused_part || (!subjects.empty() && report.figures[points.front()].runs == 1);
-    caveats.push_back({caveat.kind, {subjects.begin(), subjects.end()}, keeps_case ? text : capitalised(text)});
+    analysis::Caveat& told = caveats.emplace_back(caveat);
+    told.subjects.assign(subjects.begin(), subjects.end());
+    told.text = keeps_case ? text : capitalised(text);
   }
   return caveats;
 }
@@ -179,6 +181,8 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
       if (number.share || !number.pooled) continue;
       if (number.runs < figures.runs && number.pooled->is_mean_of_runs)
         remarks.add(measure.title + " leaves out the runs in which it has no value.", i);
+      if (number.pooled->runs_needed > 0)
+        remarks.add("a few runs carry the tail, so the figures without an interval may be far too low.", i);
       if (is_wait && figures.costs.questions.empty() && figures.unserved > 0)
         remarks.add("latency leaves out the acquires that never succeeded.", i);
       if (const std::optional<CostMetric> cost = cost_metric(measure.name); cost && report.settings_are_known)
@@ -187,7 +191,7 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
     }
   // Even if it is intended, the reader has to know which figures depend on the length of the runs.
   if (std::any_of(report.figures.begin(), report.figures.end(),
-                  [](const PointFigures& one) { return one.costs.load.is_overloaded(); })) {
+                  [](const PointFigures& one) { return one.is_overloaded(); })) {
     const std::vector<std::vector<analysis::Caveat>> caveats = caveats_by_point(report);
     for (std::size_t i = 0; i < caveats.size(); ++i)
       for (const analysis::Caveat& caveat : caveats[i])
@@ -232,7 +236,9 @@ std::vector<std::string> notes_of(const SweepReport& report, std::span<const Mea
       remarks.add(
           fmt::format("the given {} {} not apply.", fmt::join(settings, " and "), settings.size() == 1 ? "does" : "do"),
           i);
-    const auto rejects_equal = [](const StoreSpec& one) { return one.checks_fencing_token && !one.accepts_equal_tokens; };
+    const auto rejects_equal = [](const StoreSpec& one) {
+      return one.checks_fencing_token && !one.accepts_equal_tokens;
+    };
     if (report.figures[i].checks[static_cast<std::size_t>(Check::token_order)].runs > 0 &&
         std::any_of(point.scenario.stores.begin(), point.scenario.stores.end(), rejects_equal))
       remarks.add(R"(tokens were out of order, and this store also rejects an equal one. If yours rejects only lower )"
@@ -252,8 +258,6 @@ std::vector<std::string> notes_of(const SweepReport& report, std::span<const Mea
     if (!covered.contains(report.points[i].variant)) remarks.add("nothing is expected.", i);
   remarks.append_to(notes);
   if (is_finished(report)) add_settings_without_effect(report, notes);
-  if (const Json own = report.plan.scenario.value("expect", Json::object()); own.size() > own.count("caveats"))
-    notes.emplace_back(R"(The "expect" outside of "experiment" is about a single run, and was not checked.)");
   return notes;
 }
 

@@ -15,6 +15,7 @@
 #include "sim/sweep/experiment/leads.hpp"
 #include "sim/sweep/experiment/results.hpp"
 #include "sim/sweep/report/html_page.hpp"
+#include "sim/sweep/report/warnings.hpp"
 
 namespace lockstep {
 namespace {
@@ -167,6 +168,7 @@ std::string experiment_page(const Console& console, const SweepReport& report) {
   whole.is_brief = false;  // no part may be dropped for want of room
   TextPage page(whole, page_width_of(console));
   page.heading(experiment::title_of(report));
+  if (const std::string opening = experiment::test_verdict(report).opening(); !opening.empty()) page.paragraph(opening);
   if (!report.incomplete.empty()) page.paragraph(report.incomplete);
   if (report.plan.rules.claim) page.paragraph(answer_of(report));
   for (const Measure& measure : measures)
@@ -214,7 +216,8 @@ std::string experiment_html(const SweepReport& report, const std::vector<std::st
   const std::vector<Measure> measures = experiment::chosen_measures(report);
   const std::vector<Judged> judged = experiment::judge(report);
   const auto paragraph = [](const std::string& text) { return text.empty() ? "" : "<p>" + escaped(text) + "</p>\n"; };
-  std::string html = html_opening(experiment::title_of(report), experiment::answer_about(report, measures.front()), {});
+  std::string html = html_opening(experiment::title_of(report),
+                                  after_verdict(report, experiment::answer_about(report, measures.front())), {});
   html += paragraph(report.incomplete);
   for (std::size_t i = 1; i < measures.size(); ++i) html += paragraph(experiment::answer_about(report, measures[i]));
   html += paragraph(experiment::summary_of(judged));

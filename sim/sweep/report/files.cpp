@@ -6,6 +6,7 @@
 #include "sim/report/caveat_lines.hpp"
 #include "sim/report/chart_scale.hpp"
 #include "sim/report/seed_text.hpp"
+#include "sim/report/test_cases.hpp"
 #include "sim/sweep/experiment/caveats.hpp"
 #include "sim/sweep/experiment/results.hpp"
 #include "sim/report/exports/markup.hpp"
@@ -44,21 +45,27 @@ Json json_estimate(const std::optional<Estimate>& estimate) {
 Json json_of_pooled(const std::optional<Pooled>& pooled) {
   if (!pooled) return nullptr;
   const auto end = [&pooled](double value) { return pooled->interval ? Json(rounded(value)) : Json(); };
-  return {{"value", rounded(pooled->value)}, {"low", end(pooled->estimate().interval.low)}, {"high", end(pooled->estimate().interval.high)}};
+  Json json = {{"value", rounded(pooled->value)}, {"low", end(pooled->estimate().interval.low)}, {"high", end(pooled->estimate().interval.high)}};
+  if (pooled->runs_needed > 0) json["runs_needed"] = pooled->runs_needed;
+  return json;
 }
 
-void add_experiment(const SweepReport& report, std::size_t point, const std::vector<experiment::Judged>& judged, Json& line) {
+bool is_exercised(const SweepReport& report, std::size_t point, std::size_t check) {
+  return experiment::why_not_exercised(report, point, check).empty();
+}
+
+void add_experiment(const SweepReport& report, std::size_t point, Json& line) {
   line["variant"] = report.points[point].variant.empty() ? Json() : Json(report.points[point].variant);
   line["not_applying"] = report.points[point].not_applying;
   line["unfired_faults"] = report.figures[point].unfired_faults;
-  for (std::size_t check = 0; check < hits_in_use(); ++check)
-    if (!report.unrecorded[check])
-      line["checks"][hit_name(check)]["exercised"] = experiment::why_not_exercised(report, point, check).empty();
+}
+
+void add_expectations(std::size_t point, const std::vector<experiment::Judged>& judged, Json& line) {
   line["expectations"] = Json::array();
   for (const experiment::Judged& one : judged)
-    if (std::binary_search(one.points.begin(), one.points.end(), point))
+    if (one.points.empty() || std::binary_search(one.points.begin(), one.points.end(), point))
       line["expectations"].push_back({{"text", one.text}, {"result", name_of(one.outcome)}, {"found", one.found}, {"intended", one.is_intended},
-                                      {"caveat", one.outcome == experiment::Judged::Outcome::not_exercised ? Json(declaration_of(one.caveat)) : Json()}});
+                                      {"caveat", one.caveat ? Json(declaration_of(*one.caveat)) : Json()}});
 }
 
 }  // namespace
@@ -69,20 +76,16 @@ std::string sweep_csv(const SweepReport& report) {
       ",runs,finished,decision,check,hits,violations,p,p_low,p_high,interval,confidence,per_grant,per_grant_low,"
       "per_grant_high,per_hour,per_hour_low,per_hour_high,grants,refusals,grants_per_s,wait_mean_ns,wait_p50_ns,"
       "wait_p90_ns,wait_p99_ns,wait_max_ns,obtainable,fairness,messages,requests,timeouts,messages_per_grant,in_vain,"
-      "busiest_server,first_seed,digest,mean,mean_low,mean_high";
-  // Only with metrics, so that the files of other sweeps stay as they were.
-  const bool has_metrics = std::any_of(report.points.front().questions.begin(), report.points.front().questions.end(),
-                                       [](const NumberQuestion& one) { return one.cost && !one.bound; });
-  text += fmt::format("{}{}\n", report.plan.is_experiment() ? ",exercised" : "", has_metrics ? ",pooled,pooled_low,pooled_high,lower_bound" : "");
-  const auto pooled_cells = [has_metrics](const std::optional<Pooled>& pooled) -> std::string {
-    if (!has_metrics || !pooled) return has_metrics ? ",,,,\n" : "\n";
+      "busiest_server,first_seed,digest,exercised,pooled,pooled_low,pooled_high,lower_bound\n";
+  const auto pooled_cells = [](const std::optional<Pooled>& pooled) -> std::string {
+    if (!pooled) return ",,,,\n";
     return fmt::format(",{},{}\n", pooled->interval ? csv_estimate(pooled->estimate()) : number(pooled->value) + ",,", pooled->is_lower_bound);
   };
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     const PointFigures& point = report.figures[i];
     std::string front = csv_point(report, i);
     front += fmt::format(",{},{},{}", point.runs, name_of(point.finished),
-                         report.plan.rules.claim ? name_of(point.decision) : "");
+                         report.plan.rules.claim ? name_of(point.answer()) : "");
     std::string back = fmt::format(",{},{},{},{}", point.acquisitions, point.refusals, csv_number(point.throughput),
                                    csv_number(point.latency_mean_ns));
     for (const auto& time : point.latency_ns) back += time ? fmt::format(",{}", *time) : ",";
@@ -93,14 +96,15 @@ std::string sweep_csv(const SweepReport& report) {
     for (std::size_t check = 0; check < hits_in_use(); ++check) {
       if (report.unrecorded[check]) continue;
       const CheckFigures& figures = point.checks[check];
-      text += front + fmt::format(",{},{},{},", hit_name(check), figures.runs, figures.violations) +
-              csv_estimate(figures.per_run) +
+      // A rate of 0 would claim that a check held which no run could have violated.
+      const bool was_exercised = is_exercised(report, i, check);
+      const auto rate = [was_exercised](const std::optional<Estimate>& one) { return csv_estimate(was_exercised ? one : std::nullopt); };
+      text += front + fmt::format(",{},{},{},", hit_name(check), figures.runs, figures.violations) + rate(figures.per_run) +
               fmt::format(",{},{},", interval_name(report.plan), number(report.plan.confidence)) +
-              csv_estimate(figures.per_acquisition) + "," + csv_estimate(figures.per_hour) + back + ",";
+              rate(figures.per_acquisition) + "," + rate(figures.per_hour) + back + ",";
       if (!figures.examples.empty())
         text += seed_cell(replication_seed(report.points[i].scenario.seed, figures.examples.front()));
-      text += fmt::format(",{},,,", to_hex(point.digest));
-      text += report.plan.is_experiment() ? fmt::format(",{}", experiment::why_not_exercised(report, i, check).empty()) : "";
+      text += fmt::format(",{},{}", to_hex(point.digest), was_exercised);
       text += pooled_cells(std::nullopt);
     }
     for (std::size_t q = 0; q < point.numbers.size(); ++q) {
@@ -108,8 +112,7 @@ std::string sweep_csv(const SweepReport& report) {
       text += front + fmt::format(",{},{},,", csv_field(report.points[i].questions[q].text), found.holds) +
               csv_estimate(found.share) +
               fmt::format(",{},{},,,,,,", interval_name(report.plan), number(report.plan.confidence)) + back +
-              fmt::format(",,{},", to_hex(point.digest)) + csv_estimate(found.mean) + (report.plan.is_experiment() ? "," : "") +
-              pooled_cells(found.share ? std::nullopt : found.pooled);
+              fmt::format(",,{},", to_hex(point.digest)) + pooled_cells(found.pooled);
     }
   }
   return text;
@@ -117,8 +120,7 @@ std::string sweep_csv(const SweepReport& report) {
 
 std::string sweep_jsonl(const SweepReport& report) {
   std::string text;
-  std::vector<std::string> caveats;
-  for (const analysis::Caveat& one : experiment::caveats_of(report)) caveats.push_back(one.text);
+  const analysis::TestVerdict verdict = experiment::test_verdict(report);
   const std::vector<std::vector<analysis::Caveat>> by_point = experiment::caveats_by_point(report);
   const std::vector<experiment::Judged> judged = experiment::judge(report);
   const std::vector<std::optional<std::size_t>> baselines = experiment::baseline_points(report);
@@ -136,12 +138,15 @@ std::string sweep_jsonl(const SweepReport& report) {
         examples.push_back({{"replication", replication},
                             {"seed", std::to_string(replication_seed(at.scenario.seed, replication))},
                             {"command", replay_command(report.plan, at, replication)}});
+      const bool was_exercised = is_exercised(report, i, check);
+      const auto rate = [was_exercised](const std::optional<Estimate>& one) { return json_estimate(was_exercised ? one : std::nullopt); };
       checks[hit_name(check)] = {{"runs", figures.runs},
                                  {"violations", figures.violations},
-                                 {"per_run", json_estimate(figures.per_run)},
-                                 {"per_grant", json_estimate(figures.per_acquisition)},
-                                 {"per_job", json_estimate(figures.per_job)},
-                                 {"per_hour", json_estimate(figures.per_hour)},
+                                 {"exercised", was_exercised},
+                                 {"per_run", rate(figures.per_run)},
+                                 {"per_grant", rate(figures.per_acquisition)},
+                                 {"per_job", rate(figures.per_job)},
+                                 {"per_hour", rate(figures.per_hour)},
                                  {"examples", examples}};
     }
     Json estimates = Json::array();
@@ -153,9 +158,7 @@ std::string sweep_jsonl(const SweepReport& report) {
                            {"unit", question.unit == MetricUnit::duration ? "ns" : ""},
                            {"runs", found.runs},
                            {"holds", found.holds},
-                           {"share", json_estimate(found.share)},
-                           {"mean", json_estimate(found.mean)}});
-      if (question.bound) continue;
+                           {"share", json_estimate(found.share)}});
       Json& estimate = estimates.back();
       estimate["pooled"] = json_of_pooled(found.pooled);
       if (found.pooled) estimate["pooled"]["lower_bound"] = found.pooled->is_lower_bound;
@@ -175,7 +178,7 @@ std::string sweep_jsonl(const SweepReport& report) {
                  {"finished", name_of(point.finished)}};
     if (report.plan.rules.claim)
       line["decision"] = {{"claim", hit_name(report.plan.hit) + " " + report.plan.rules.claim->text},
-                          {"answer", name_of(point.decision)}};
+                          {"answer", name_of(point.answer())}};
     line["interval"] = interval_name(report.plan);
     line["confidence"] = report.plan.confidence;
     line["checks"] = checks;
@@ -195,14 +198,15 @@ std::string sweep_jsonl(const SweepReport& report) {
     line["in_vain"] = json_number(point.in_vain);
     line["utilisation"] = servers;
     line["digest"] = to_hex(point.digest);
-    if (report.plan.is_experiment()) add_experiment(report, i, judged, line);
-    if (report.plan.is_experiment()) line["caveats"] = caveats;
+    if (report.plan.is_experiment()) add_experiment(report, i, line);
+    add_expectations(i, judged, line);
+    add_verdict(verdict, line);
     if (const std::optional<std::size_t> baseline = baselines[i]; baseline && !point.numbers.empty()) {
       line["baseline"] = report.points[*baseline].variant;
       for (std::size_t q = 0; q < point.numbers.size(); ++q)
         if (!at.questions[q].bound) line["differences"][at.questions[q].text] = json_of_pooled(experiment::difference_between(report, i, *baseline, q));
     }
-    line["all_caveats"] = json_of_caveats(by_point[i]);
+    line["caveats"] = json_of_caveats(by_point[i]);
     if (!report.provenance.empty()) line["provenance"] = report.provenance;
     text += compact_text(line) + "\n";
   }

@@ -52,7 +52,7 @@ class SweepHtml {
       runs();
       return close();
     }
-    html_ = html_opening(scenario.title, answer_of(report_), warnings_about(report_));
+    html_ = html_opening(scenario.title, after_verdict(report_, answer_of(report_)), warnings_about(report_));
     if (!report_.incomplete.empty()) html_ += fmt::format("<p class=\"bad\">{}</p>\n", escaped(report_.incomplete));
     if (report_.points.size() == 1) {
       checks_of_the_point();

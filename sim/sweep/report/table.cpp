@@ -205,7 +205,7 @@ std::string examples_of(const SweepReport& report, std::size_t check) {
 std::string sweep_page(const Console& console, const SweepReport& report) {
   TextPage page(console, page_width_of(console));
   page.heading(plain(report.points.front().scenario.title));
-  page.paragraph(answer_of(report));
+  page.paragraph(after_verdict(report, answer_of(report)));
   for (const std::string& warning : warnings_about(report)) page.hanging("Warning: ", warning);
   if (!report.incomplete.empty()) page.line(styled(console, Style::bad, report.incomplete));
 

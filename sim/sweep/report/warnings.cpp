@@ -42,6 +42,13 @@ std::string warning_about_full_lock(double wanted, double grants_per_run) {
       percent(wanted));
 }
 
+std::string after_verdict(const SweepReport& report, const std::string& answer) {
+  const analysis::TestVerdict verdict = experiment::test_verdict(report);
+  for (const analysis::TestCase& one : verdict.cases)
+    if (one.is_refuted && !(report.plan.rules.claim && verdict.cases.size() == 1)) return fmt::format("FAILED: {}. {}", one.message, answer);
+  return verdict.result == analysis::TestResult::not_tested ? verdict.opening() + ' ' + answer : answer;
+}
+
 std::vector<std::string> warnings_about(const SweepReport& report) {
   std::vector<std::string> warnings;
   const auto add = [&](std::string warning) {
@@ -49,6 +56,9 @@ std::vector<std::string> warnings_about(const SweepReport& report) {
       warnings.push_back(std::move(warning));
   };
   add(report.provenance);
+  for (const JudgedExpectation& one : report.own_run)
+    if (one.outcome == JudgedExpectation::Outcome::left_out && report.provenance.empty())
+      add(fmt::format("Left out: {}, since {}.", one.text, one.found));
   constexpr std::size_t warnings_max = 4;
   for (const SweepPoint& point : report.points)
     for (std::string& warning : warnings_about(point.scenario))

@@ -37,7 +37,7 @@ std::string missed_goal(const Exercise& exercise, const Scenario& scenario, cons
   Scenario with_goal = scenario;
   with_goal.expect = exercise.goal;
   for (const JudgedExpectation& judged : judge(with_goal, run, Metrics(run, with_goal)))
-    if (!judged.held) return fmt::format("expected {}, but {}", judged.text, judged.found);
+    if (!judged.held()) return fmt::format("expected {}, but {}", judged.text, judged.found);
   return "";
 }
 

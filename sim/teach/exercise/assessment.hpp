@@ -4,10 +4,17 @@
 #include <optional>
 #include <string>
 
+#include "sim/analysis/verdict.hpp"
 #include "sim/report/exercise.hpp"
 #include "sim/teach/exercise/exercise.hpp"
 
 namespace lockstep::grading {
+
+/// Whether an exercise can be graded, and its own answer solves it.
+struct ExerciseCheck {
+  analysis::TestResult result = analysis::TestResult::held;
+  std::vector<std::string> sentences{};
+};
 
 // An objection is a phrase without a full stop; empty: there is none. `scenario` was read from `values`.
 

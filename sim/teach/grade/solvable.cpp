@@ -37,11 +37,11 @@ bool loses_held_locks(const Exercise& exercise) {
 
 }  // namespace
 
-std::vector<std::string> doubts_about_fault_model(const Exercise& exercise) {
+ExerciseCheck doubts_about_fault_model(const Exercise& exercise) {
   std::vector<std::string> doubts;
   for (const Problem& problem : problems_of_fault_model(exercise))
     doubts.push_back(fmt::format("The exercise cannot be graded: {} {}.", problem.pointer, message_of(problem)));
-  if (!doubts.empty()) return doubts;
+  if (!doubts.empty()) return {analysis::TestResult::not_tested, doubts};
   if (exercise.answer) {
     const Grade own =
         grade(exercise, submission_from_values(exercise, exercise.answer->values, exercise.scenario.file));
@@ -53,7 +53,7 @@ std::vector<std::string> doubts_about_fault_model(const Exercise& exercise) {
         "The fault model also crashes {}, which restarts without its keys, so that any lock can have two holders. Give "
         "it persistence, or write \"crash@clients\".",
         exercise.scenario.nodes.front().name));
-  return doubts;
+  return {exercise.answer ? analysis::TestResult::failed : analysis::TestResult::held, doubts};
 }
 
 }  // namespace lockstep::grading

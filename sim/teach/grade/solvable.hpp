@@ -4,12 +4,13 @@
 #include <string>
 #include <vector>
 
+#include "sim/teach/exercise/assessment.hpp"
 #include "sim/teach/exercise/exercise.hpp"
 
 namespace lockstep::grading {
 
 /// Sentences: the fault model is wrong, the answer does not pass `grade`, or a server forgets what no lock can do
 /// without. Needs: the exercise has a fault model.
-std::vector<std::string> doubts_about_fault_model(const Exercise& exercise);
+ExerciseCheck doubts_about_fault_model(const Exercise& exercise);
 
 }  // namespace lockstep::grading

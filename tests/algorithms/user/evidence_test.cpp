@@ -13,7 +13,7 @@ namespace {
 
 using analysis::CheckStatus;
 using Catch::Matchers::ContainsSubstring;
-using Result = analysis::Verdict::Result;
+using Result = analysis::TestResult;
 
 const std::string good_acquire = R"(local token = random_token()
   return redis.call("SET", key(name), token, "NX", "PX", ttl) and { token = token })";
@@ -68,10 +68,10 @@ TEST_CASE("a lock that does nothing useful fails the search, whatever is asked f
   CAPTURE(lua, retries, checks);
   const explore::Timing timing = quick::or_full(explore::fixed_timing, {});
   const explore::Exploration search = searched(scenario_with(lua, {retries}), "pause<=1ms", checks, timing);
-  CHECK(result_of(search) == Result::fail);
+  CHECK(result_of(search) == Result::failed);
   CHECK_THAT(search.result.no_progress, ContainsSubstring(what));
   CHECK(result_of(searched(scenario_with(lock_with(good_acquire, good_release), {retries}), "pause<=1ms", checks,
-                           timing)) == Result::pass);
+                           timing)) == Result::held);
 }
 
 TEST_CASE("a standby behind a healthy holder is no failure, and does not shorten the runs") {
@@ -81,7 +81,7 @@ TEST_CASE("a standby behind a healthy holder is no failure, and does not shorten
     "clients": {"leader": {"does": [{"acquire": "job"}, {"work": "1h"}]},
                 "standby": {"starts": "1s", "does": [{"acquire": "job"}, {"work": "1h"}]}}})"));
   const explore::Exploration search = searched(scenario, "pause<=1s");
-  CHECK(result_of(search) == Result::pass);
+  CHECK(result_of(search) == Result::held);
   CHECK(search.result.horizon > 60s);
   CHECK_THAT(analysis::verdict_of(scenario, run(scenario)).caveats.at(0),
              ContainsSubstring("standby is still waiting"));
@@ -100,19 +100,19 @@ TEST_CASE("a wait is harmless only if it ends when its fault ends") {
 
 TEST_CASE("a search is no pass if it never began, exercised nothing that was asked for, or falls short") {
   const Scenario scenario = scenario_with(lock_with(good_acquire, good_release), {patient});
-  CHECK(result_of(searched(scenario, "pause<=1ms", {"token_order"})) == Result::inconclusive);
-  CHECK(result_of(searched(scenario, "pause<=1ms", {"foreign_release"})) == Result::inconclusive);
-  CHECK(result_of(searched(scenario, "pause", {"foreign_release"})) == Result::pass);
+  CHECK(result_of(searched(scenario, "pause<=1ms", {"token_order"})) == Result::not_tested);
+  CHECK(result_of(searched(scenario, "pause<=1ms", {"foreign_release"})) == Result::not_tested);
+  CHECK(result_of(searched(scenario, "pause", {"foreign_release"})) == Result::held);
 
   explore::Exploration search = searched(scenario, "pause<=1ms");
   search.options.required_faults = 1;
-  CHECK(result_of(search) == Result::pass);
+  CHECK(result_of(search) == Result::held);
   search.options.required_faults = 2;
-  CHECK(result_of(search) == Result::inconclusive);
+  CHECK(result_of(search) == Result::not_tested);
   search.options.required_faults = 0;
   search.options.should_stop = [] { return true; };
   search.result = explore::search(scenario, search.options);
-  CHECK(result_of(search) == Result::inconclusive);
+  CHECK(result_of(search) == Result::not_tested);
 }
 
 TEST_CASE("a check that could not have failed is not exercised, with the reason") {
@@ -240,7 +240,7 @@ TEST_CASE("an expected number is a property of the search") {
   const Scenario scenario = scenario_of(Json::parse(R"({"duration": "1min", "nodes": {"service": "etcd"},
     "algorithm": "kubernetes-election", "expect": {"numbers": {"abandoned": "== 0", "acquisitions": "== 1"}},
     "clients": {"leader": {"does": [{"acquire": "job"}, {"work": "1h"}, {"release": "job"}]}}})"));
-  CHECK(result_of(searched(scenario, "pause<=1s")) == Result::pass);
+  CHECK(result_of(searched(scenario, "pause<=1s")) == Result::held);
   CHECK(searched(scenario, "pause<=1s").options.expectations.size() == 1);
   CHECK(searched(scenario, "pause<=1s", {"expect"}).options.expectations.size() == 2);
   const explore::Result result = searched(scenario, "crash<=30s").result;

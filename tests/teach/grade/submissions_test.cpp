@@ -162,11 +162,11 @@ TEST_CASE("the statement says what is searched", "[grade]") {
 
 TEST_CASE("an author is warned of a fault model that nothing survives", "[grade]") {
   Exercise exercise = assignment("2-expiry");
-  CHECK(doubts_about_fault_model(exercise).empty());
+  CHECK(doubts_about_fault_model(exercise).sentences.empty());
   exercise.values["nodes"].erase("persistence");
   exercise.values["answer"] = "/algorithm/lua=../solutions/2-expiry.lua";
   const std::vector<std::string> doubts =
-      doubts_about_fault_model(readable(read_exercise(exercise.values, exercise.scenario.file)));
+      doubts_about_fault_model(readable(read_exercise(exercise.values, exercise.scenario.file))).sentences;
   REQUIRE(doubts.size() == 2);
   CHECK_THAT(doubts[0], ContainsSubstring("own answer does not solve it"));
   CHECK_THAT(doubts[1], ContainsSubstring("restarts without its keys"));

@@ -1,0 +1,73 @@
+#include "sim/sweep/experiment/whole_file.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "sim/scenario/cost/costs.hpp"
+#include "sim/scenario/format/reader.hpp"
+#include "sim/sweep/engine/crew.hpp"
+#include "sim/sweep/engine/experiment.hpp"
+#include "sim/sweep/engine/probability.hpp"
+#include "sim/sweep/experiment/results.hpp"
+
+namespace lockstep::experiment {
+namespace {
+
+void add_experiment(Summary& summary, const Scenario& scenario, const ManyRuns& asked) {
+  const PlannedExperiment planned = plan_experiment(asked.values, scenario.file, {.changes = asked.changes});
+  if (!planned.problems.empty()) throw RunError(fmt::format("{}", fmt::join(planned.problems, "")));
+  Schedule schedule(planned.plan, std::vector<std::vector<Batch>>(planned.points.size()));
+  CrewWatcher watcher{.should_stop = asked.is_interrupted};
+  if (asked.progress)
+    watcher.progress = [&asked](const Schedule& now) { asked.progress(now.runs_done(), now.runs_planned()); };
+  if (const CrewEnd end = work_off(planned.plan, planned.points, schedule, asked.jobs, watcher); !end.error.empty())
+    throw RunError(end.error);
+  SweepReport report = report_of(planned.plan, planned.points, schedule, "");
+  report.own_run = std::move(summary.expectations);
+  summary.expectations = judge(report);
+  // The experiment's runs tell whether a fault fires.
+  for (analysis::Caveat& caveat : summary.caveats) caveat.voids_pass = false;
+  summary.experiment_caveats = caveats_of(report);
+  summary.violated = violated_in(report);
+}
+
+}  // namespace
+
+void add_many_runs(Summary& summary, const Scenario& scenario, const ManyRuns& asked) {
+  for (JudgedExpectation& one :
+       judge_probabilities(scenario, asked.options, asked.jobs, asked.is_interrupted, summary.caveats))
+    summary.expectations.push_back(std::move(one));
+  if (!has_experiment(asked.values)) return;
+  if (!asked.wants_one_run()) return add_experiment(summary, scenario, asked);
+  summary.expectations.push_back({.text = "the experiment",
+                                  .outcome = JudgedExpectation::Outcome::left_out,
+                                  .found = "a seed or a length selects one run",
+                                  .is_intended = true});
+}
+
+void add_own_run(SweepReport& report, std::size_t jobs, const std::function<bool()>& is_interrupted) {
+  const SweepPlan& plan = report.plan;
+  const Json expect = plan.scenario.value("expect", Json::object());
+  if (expect.size() == expect.count("caveats") || is_interrupted()) return;
+  // The stored runs of another version, and the runs of a changed scenario, are not about today's run of the file.
+  const bool is_as_written = plan.changes.empty() && report.provenance.empty();
+  const ReadResult read =
+      is_as_written ? read_scenario_json(plan.scenario, plan.file, plan.base_directory) : ReadResult();
+  if (!read.scenario) {
+    if (expect.size() > expect.count("caveats") + expect.count("never"))
+      report.own_run = {{.text = "what the file expects of its own run",
+                         .outcome = JudgedExpectation::Outcome::left_out,
+                         .found = "these runs are of a changed scenario or of another version",
+                         .is_intended = true,
+                         .expects_violation = expect.contains("sometimes") || expect.contains("probability")}};
+    return;
+  }
+  const cost::Query query = cost::query_of(*read.scenario);
+  Summary own = summarise(*read.scenario, run(*read.scenario, {.costs = &query}));
+  add_many_runs(own, *read.scenario, {.jobs = jobs, .is_interrupted = is_interrupted});
+  report.own_run = std::move(own.expectations);
+}
+
+}  // namespace lockstep::experiment
