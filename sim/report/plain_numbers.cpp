@@ -20,9 +20,9 @@ std::string without_zeros(std::string text) {
 std::string percent_digits(double share) {
   const double value = std::clamp(share, 0.0, 1.0) * 100;
   const double from_end = std::min(value, 100 - value);
-  if (from_end <= 0 || from_end >= 10 || (value > 50 && from_end >= 1)) return fmt::format("{:.0f}", value);
+  if (from_end <= 0 || from_end >= 10) return fmt::format("{:.0f}", value);
   constexpr int decimals_max = 8;
-  const int decimals = (value > 50 ? 0 : 1) - static_cast<int>(std::floor(std::log10(from_end)));
+  const int decimals = 1 - static_cast<int>(std::floor(std::log10(from_end)));
   return fmt::format("{:.{}f}", value, std::min(decimals, decimals_max));
 }
 
