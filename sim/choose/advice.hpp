@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/analysis/expectations.hpp"
 #include "sim/choose/hot_key.hpp"
 #include "sim/choose/trials.hpp"
 
@@ -57,6 +58,7 @@ struct Advice {
   bool is_kept = false;
   std::vector<std::string> minor_caveats{};  ///< those of `caveats` that the short answer leaves out
   std::string doubt{};  ///< why there is no verdict
+  analysis::TestResult result = analysis::TestResult::held;  ///< only a target that the user has set can fail
   std::vector<AnswerLine> simulated{};  ///< the system, and the code that was not read; before `opening`
 };
 

@@ -10,6 +10,7 @@
 #include "sim/choose/caveats.hpp"
 #include "sim/choose/library_settings.hpp"
 #include "sim/choose/quantities.hpp"
+#include "sim/choose/sample_tail.hpp"
 #include "sim/choose/timetable.hpp"
 #include "sim/input/units.hpp"
 #include "sim/kernel/phrases.hpp"
@@ -331,7 +332,8 @@ double jobs_with_lost_majority(const JobSystem& system, const Option& option) {
   return share * system.jobs_a_month();
 }
 
-/// Any setting of a lock can turn it off, so there is good news only if all were understood.
+/// Any setting can turn a lock off, and any call can take the work out of it. So there is good news only if all were
+/// understood.
 std::string doubt_of(const JobSystem& system, const Changes& changes) {
   if (const double more = jobs_with_lost_majority(system, changes.advised->option);
       system.doubt.empty() && !system.tolerates_none() && more > system.target())
@@ -339,10 +341,13 @@ std::string doubt_of(const JobSystem& system, const Changes& changes) {
         "most nodes restart during about {} jobs a month, and lose their keys, which is not simulated. Turn on "
         "persistence with fsync (--durable yes), or delay restarts by the TTL.",
         count_words(more));
-  if (!system.doubt.empty() || system.unused_settings.empty() || changes.advised != changes.present ||
-      is_overloaded(*changes.present) || !lack_of_advice(system, changes).empty())
+  if (!system.doubt.empty() || changes.advised != changes.present || is_overloaded(*changes.present) ||
+      !lack_of_advice(system, changes).empty())
     return system.doubt;
-  return unread_doubt(system.unused_settings);
+  if (!system.unused_settings.empty()) return unread_doubt(system.unused_settings);
+  if (system.symptom != Symptom::none || !meets_target(system, *changes.present)) return "";
+  if (system.unread_code && !system.unread_code->empty()) return unread_doubt(*system.unread_code);
+  return sample_doubt(system, changes.present->option);
 }
 
 std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& changes, const Advice& advice) {
@@ -582,6 +587,11 @@ void write_answer(const JobSystem& system, const Changes& changes, Advice& advic
   const Findings& present = *changes.present;
   const LibraryTerms& terms = terms_of(present.option);
   advice.doubt = doubt_of(system, changes);
+  const bool expects_target = system.tolerate && system.symptom == Symptom::none;
+  advice.result = !advice.doubt.empty() ? analysis::TestResult::not_tested
+                  : expects_target && (system.tolerates_none() || !meets_target(system, present))
+                      ? analysis::TestResult::failed
+                      : analysis::TestResult::held;
   advice.warnings = {advice.is_partial ? "Interrupted: this is what is known so far." : "", input_warnings(system),
                      zero_words(system, present)};
   advice.caveats = {

@@ -62,6 +62,7 @@ struct JobSystem {
 
   std::vector<std::string> given;                           ///< the keys that are no guesses
   std::map<std::string, std::string, std::less<>> remarks;  ///< by key: how its value was understood
+  std::map<std::string, std::size_t, std::less<>> sample_sizes;  ///< by key: the values in its file of measurements
 
   bool pooled = false;             ///< SQL connections go through a transaction pooler
   std::optional<Duration> outage;  ///< of all lock servers, which a leader must survive

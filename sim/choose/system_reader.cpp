@@ -357,6 +357,7 @@ class SystemReader {
     const Measurements& measured = *result.measurements;
     const bool is_metric = measured.format == MeasurementFormat::histogram;
     into = is_metric ? measured.distribution : as_observed(*measured.distribution.values());
+    if (!is_metric) system_.sample_sizes[key] = measured.distribution.values()->size();
     system_.remarks[key] = measured.summary;
     if (!measured.warning.empty()) system_.remarks[key + "_warning"] = measured.warning;
     if (measured.unused_pause > 0s)

@@ -238,10 +238,10 @@ int choose_command(const ChooseOptions& options, const CommandContext& context) 
   console.out.flush();
   // A partial result does not replace an earlier report.
   if (context.is_interrupted()) return interrupted;
-  if (options.out.empty() || advice.is_partial) return status;
+  if (options.out.empty() || advice.is_partial) return status == as_expected ? status_of(advice.result) : status;
   const std::string html = without_local_paths(choose::advice_html(page), {options.file});
   if (const auto failed = write_output(options.out, FileKind::html, html)) return refuse(console, "choose", *failed);
-  return status;
+  return status_of(advice.result);
 }
 
 void add_system_options(CLI::App& command, ChooseOptions& options) {

@@ -90,10 +90,10 @@ TEST_CASE("an answer begins with the simulated system and the unread code, and a
       advice_of(question("redisson", "@Async void f() { lock.tryLock(0, 5, MINUTES); twice(); }", "nightly", "1min"));
   CHECK(advice.answer.starts_with(advice.simulated.at(0).text));
   for (const char* part : {"TTL 5 min, not renewed", "1 a day, on each of 3 hosts (guess)", "a refused run is skipped;",
-                           "released after the work (guess)", "Not read: @Async and twice().", "meets the target"})
+                           "released after the work (guess)", "Not read: @Async and twice().", "No verdict: @Async"})
     CHECK_THAT(advice.answer, ContainsSubstring(part));
-  CHECK_THAT(advice.answer + advice.steps.at(0).text, !ContainsSubstring("Keep"));
-  CHECK((advice.steps.at(0).kind == "keep" && advice.steps.at(0).is_advised));
+  CHECK_THAT(advice.answer, !ContainsSubstring("meets the target"));
+  CHECK((advice.steps.at(0).kind == "keep" && !advice.steps.at(0).is_advised));
 }
 
 TEST_CASE("the work under a lock is listed, and changes nothing that is simulated", "[choose]") {

@@ -14,7 +14,7 @@ says out "Cause 1 cannot be shown"
 status 2 "$lockstep" choose ttl=30
 says err "--lock"
 echo '{"settings": "ttl=30"}' >stored.json
-status 0 "$lockstep" choose stored.json
+status 2 "$lockstep" choose stored.json
 says out "No verdict"
 
 cat >node.prom <<'METRICS'
@@ -23,7 +23,7 @@ nodejs_gc_duration_seconds_bucket{le="0.1"} 1000
 nodejs_gc_duration_seconds_bucket{le="+Inf"} 1000
 nodejs_eventloop_lag_max_seconds 41.2
 METRICS
-status 0 "$lockstep" choose --ttl 30s --renew 10s --durable --pause node.prom
+status 2 "$lockstep" choose --ttl 30s --renew 10s --durable --pause node.prom
 head -n 1 out | grep -q "a pause of 41.2 s" || fail "the answer does not begin with the longest pause"
 says out "No verdict"
 
@@ -40,6 +40,25 @@ for code in 'T = 600; T /= 60' 'T = 600; T //= 60' 'T = 600 // 60' 'T = 600\n  /
   status 2 "$lockstep" choose --lock redis-py --settings "$(printf '%b' "$code")"
   says err "in its place"
   printf '{"lock": "redis-py", "settings": "%s"}' "$code" >computed.json
-  status 0 "$lockstep" choose computed.json
+  status 2 "$lockstep" choose computed.json
   says out "No verdict"
 done
+
+# Three measurements say little of 864 000 jobs. The change that the answer names settles it, and so do many more.
+printf 'duration_ms\n1000\n1200\n900\n' >three.csv
+set -- choose --ttl 3s --jobs 20/min --pause 'p50 10ms, max 20ms'
+status 2 "$lockstep" "$@" --takes three.csv
+says out "No verdict: a sample of 3 cannot rule out jobs of 3 s"
+status 0 "$lockstep" "$@" --takes "$(tr -s ' \n' ' ' <out | sed "s/.*--takes '\([^']*\)'.*/\1/")"
+says out "None for the simulated system"
+{ echo duration_ms && seq 900 0.1 1200; } >many.csv
+status 0 "$lockstep" "$@" --takes many.csv
+says out "None for the simulated system"
+printf 'pause_ms\n10\n12\n20\n' >pauses.csv
+status 2 "$lockstep" choose --ttl 3s --jobs 20/min --takes many.csv --pause pauses.csv
+says out "No verdict: a sample of 3 cannot rule out pauses"
+
+# A target that the user has set is an expectation.
+status 0 "$lockstep" "$@" --takes 1s --tolerate 1/month
+status 1 "$lockstep" "$@" --takes 4s --tolerate 1/month
+status 0 "$lockstep" "$@" --takes 4s
