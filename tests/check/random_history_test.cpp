@@ -176,6 +176,18 @@ std::pair<Duration, std::size_t> overlap(const std::vector<Attempt>& attempts, H
   return {total, stretches};
 }
 
+/// Pairs in which one is granted the lock and crashes in the same second, while the other is inside. Within a second
+/// the clients act in the order of their numbers.
+std::size_t instant_overlaps(const std::vector<Attempt>& attempts) {
+  std::size_t pairs = 0;
+  for (const Attempt& brief : attempts)
+    for (const Attempt& other : attempts)
+      if (brief.granted != never && brief.left == brief.granted && other.lock == brief.lock &&
+          other.is_inside(brief.granted) && std::pair(other.granted, other.client) < std::pair(brief.granted, brief.client))
+        ++pairs;
+  return pairs;
+}
+
 std::pair<Duration, std::size_t> sum(const std::vector<Violation>& violations) {
   Duration total(0);
   for (const Violation& violation : violations) total += violation.lasted;
@@ -233,7 +245,8 @@ TEST_CASE("the checks agree with slow and obvious ones", "[check][random]") {
     const auto promised = [](const Attempt& a, int second) { return a.is_promised(second); };
 
     const auto belief = sum(history.story.violations(Check::mutual_exclusion));
-    REQUIRE(belief == overlap(attempts, inside));
+    REQUIRE(belief.first == overlap(attempts, inside).first);
+    REQUIRE(belief.second == overlap(attempts, inside).second + instant_overlaps(attempts));
     overlaps += belief.second;
 
     // A lease that is extended at the very second of its end goes on; the length is the same either way.
