@@ -75,7 +75,7 @@ has_caveat unused_part:sentinels 'set /algorithm/place' "$sentinels"
 has_caveat unused_part:fencing 'db does not check the fencing tokens' '/algorithm/fencing=true'
 # Also when the run fails.
 has_caveat unused_part:fencing 'set /algorithm/fencing to true' '/storage/checks_fencing_token=true;/clients/alice/does/1/work=9s'
-says single 'Data corrupted'
+says single 'Two holders, but no data was lost'
 status 0 "$lockstep" run batch --strict --with "$sentinels;/algorithm/place=sentinels;/algorithm/fencing=true;/storage/checks_fencing_token=true"
 sed 's/"name": "db"/&, "checks_fencing_token": true/' batch/pair.json >half.json
 status 0 "$lockstep" check half.json

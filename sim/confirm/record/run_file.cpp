@@ -29,8 +29,8 @@ namespace {
 constexpr std::int64_t file_version = 1;
 constexpr std::size_t file_bytes_max = std::size_t{64} << 20;
 /// By ViolationCase.
-constexpr std::array<std::string_view, 6> case_names = {"usual",      "lease_expired", "without_lock",
-                                                        "sequential", "unfinished",    "skipped"};
+constexpr std::array<std::string_view, 8> case_names = {"usual",      "lease_expired", "without_lock", "sequential",
+                                                        "unfinished", "skipped",       "no_permit",    "without_loss"};
 
 /// What is wrong in the line that is being read.
 struct BadLine : std::runtime_error {
