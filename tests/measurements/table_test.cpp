@@ -80,7 +80,7 @@ TEST_CASE("tables that the releases read correctly keep their values") {
            "a,2024\n1,7\n2,8\n3,9\n",
            "5m\n1\n2\n3\n",
            "Delays\n1.0,7\n2.0,8\n3.0,9\n",
-           "seconds;b\n1.000;x\n2.000;y\n3.000;z\n",
+           "seconds;b\n1.0;x\n2.000;y\n3.000;z\n",
            "a,comment\n1,slow, very\n2\n3,\n",
            "a,phase\n1,total\n2,total\n3,total\n",
            "a,quantile\n1,min\n2,p50\n3,max\n",
