@@ -587,7 +587,7 @@ TEST_CASE("faults: messages", "[reader][messages]") {
        "/faults/0: expected only one of \"at\", \"when\", \"every\" or \"rate\" to say when it happens, found \"at\" "
        "and \"rate\""},
       {R"({"faults": [{"at": "1s"}]})",
-       "/faults/0: expected one of \"stop\", \"pause\", \"suspend\", \"slow\", \"crash\", \"restart\", \"partition\", "
+       "/faults/0: expected one of \"stop\", \"pause\", \"suspend\", \"pause_vm\", \"slow\", \"crash\", \"restart\", \"partition\", "
        "\"slow_link\", \"loss\", \"stall\", \"step_clock\", \"slew_clock\", \"drift\", \"slow_server\", "
        "\"power_loss\", \"shutdown\", \"slow_command\", \"cache_fill\", \"move_slot\", \"slow_script\", \"delete_key\" or \"flush\" to say what happens, found none of them"},
       {R"({"faults": [{"at": "61s", "stop": "alice"}]})",
