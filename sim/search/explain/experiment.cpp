@@ -278,15 +278,15 @@ std::optional<Experiment> Experimenter::perform(Experiment experiment, bool is_s
     experiment.effect = Effect::nobody_acquires;
   else if (misses_a_fault(*scenario, *done))
     experiment.effect = Effect::fault_missed;
-  else if (drops_writes(*done, baseline_) || abandons_work(*scenario, *done) ||
-           (is_liveness(failure_.check) && lets_clients_give_up(*done, baseline_)))
+  else if (abandons_work(*scenario, *done) || (is_liveness(failure_.check) && lets_clients_give_up(*done, baseline_)))
     experiment.effect = Effect::work_not_done;
-  else if (exercises_less(*done, baseline_))
-    experiment.effect = Effect::not_exercised;
   else if (is_coincidence(*scenario, experiment))
     experiment.effect = Effect::coincidental;
   else
     check_longer_run(*scenario, experiment);
+  // After the longer run, which tells better why a write is missing at the end of this one.
+  if (helps(experiment.effect) && drops_writes(*done, baseline_)) experiment.effect = Effect::work_not_done;
+  if (helps(experiment.effect) && exercises_less(*done, baseline_)) experiment.effect = Effect::not_exercised;
   const std::string& changed_key = experiment.changes.front().pointer;
   if (helps(experiment.effect) && corrupts_data(failure_.checks) &&
       (changed_key.ends_with("/on_expiry") || changed_key.ends_with("/on_refused_renewal")))
