@@ -79,6 +79,7 @@ has_caveat ignored_expectation:mutual_exclusion 'never two holders' --with '/fau
 
 # A result that may rest on the rejection of equal tokens says so.
 status 0 "$lockstep" sweep redisson-equal-tokens --runs 2
-says out accepts_equal_tokens
-status 0 "$lockstep" sweep redisson-equal-tokens --runs 2 --with /storage/accepts_equal_tokens=true --json
-! grep -q 'rejects an equal' out || fail "the note is about another store: $(cat out)"
+cat out err >both
+says both accepts_equal_tokens
+status 0 "$lockstep" sweep redisson-equal-tokens --runs 2 --with /storage/accepts_equal_tokens=true
+! grep -q 'out of order, and' out err || fail "the note is about another store: $(cat out)"
