@@ -14,5 +14,8 @@ for release in $(releases_with experiments); do
     cmp "$name.jsonl" before.jsonl || fail "$release: $name.jsonl was changed"
   done
   is_quick || status 0 "$lockstep" sweep experiments --strict
+  # The test of released scenarios sees that the exceptions open, and fail.
+  awk -v release="$release" '$1 == release {print $2}' "$released/exceptions.txt" |
+    while read -r name; do rm -f scenarios/*/"$name".json; done
   is_quick || status 0 "$lockstep" run scenarios --strict
 done
