@@ -61,7 +61,7 @@ TEST_CASE("under any single fault, a built-in lock breaks only what is documente
                                                                         {"node-redlock", {"elapsed_time", "validity"}},
                                                                         {"redsync", {"ownership"}},
                                                                         {"redlock-py", {"availability", "validity"}},
-                                                                        {"redlock-net", {"ownership", "renewal"}},
+                                                                        {"redlock-net", {"renewal"}},
                                                                         {"laravel-scheduler", {"ownership"}},
                                                                         {"sidekiq-unique-jobs", {"expiry"}}};
   for (const Algorithm& lock : algorithms()) {
