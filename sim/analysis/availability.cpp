@@ -43,7 +43,8 @@ Duration unavailable_time(const Trace& trace, const History& history) {
     if (!one.granted) continue;
     Moment runs_until = one.belief_ended;
     const std::vector<Pause>& own = pauses[one.client.value];
-    auto pause = std::partition_point(own.begin(), own.end(), [&one](const Pause& each) { return each.end < one.granted; });
+    auto pause =
+        std::partition_point(own.begin(), own.end(), [&one](const Pause& each) { return each.end < one.granted; });
     for (; pause != own.end() && pause->begin < one.belief_ended; ++pause) {
       const Moment begin = std::max(pause->begin, one.granted);
       if (pause->end < one.belief_ended)

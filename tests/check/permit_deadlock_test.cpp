@@ -101,7 +101,8 @@ TEST_CASE("there is a deadlock exactly if the clients cannot all finish", "[chec
         for (const std::size_t lock : held[client]) ++left[lock];
         held[client].clear();
       }
-    const bool is_stuck = std::any_of(awaited.begin(), awaited.end(), [](const auto& lock) { return lock.has_value(); });
+    const bool is_stuck =
+        std::any_of(awaited.begin(), awaited.end(), [](const auto& lock) { return lock.has_value(); });
     REQUIRE(story.violations(Check::deadlock).empty() == !is_stuck);
     ++(is_stuck ? deadlocked : finished);
   }

@@ -100,7 +100,8 @@ TEST_CASE("an ambiguous table names the cause") {
   CHECK(values_in("1,5\n2,5\n", {.unit = 1s, .decimal_mark = ','}) == Durations{1500ms, 2500ms});
   CHECK(values_in("1,5\n2\n", {.unit = 1s}) == Durations{1500ms, 2s});
   CHECK_THAT(problems_in("ms\n\"1,234\"\n"), ContainsSubstring("decimal mark or a thousands separator"));
-  CHECK_THAT(problems_in("job;ms\na;3.887\n"), ContainsSubstring("point may be a decimal mark or a thousands separator"));
+  CHECK_THAT(problems_in("job;ms\na;3.887\n"),
+             ContainsSubstring("point may be a decimal mark or a thousands separator"));
   CHECK(values_in("job;ms\na;3.887\n", {.decimal_mark = ','}) == Durations{3887ms});
   CHECK(values_in("job;ms\na;3.887\n", {.decimal_mark = '.'}) == Durations{3887us});
   CHECK_THAT(problems_in("job,ms\na,1,5\n"), ContainsSubstring("the header's 2 cells in line 2"));

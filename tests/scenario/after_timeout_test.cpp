@@ -10,11 +10,12 @@ namespace {
 
 /// Alice's first attempts, and their unlocks, are sent into a partition.
 Scenario cut_off_at_first(const std::string& lock, const std::string& length) {
-  Scenario scenario = testing::scenario_of(R"({"duration": "100s", "storage": null, "nodes": {"count": 3}, "algorithm": )" +
-      lock + R"(, "clients": {
+  Scenario scenario = testing::scenario_of(
+      R"({"duration": "100s", "storage": null, "nodes": {"count": 3}, "algorithm": )" + lock + R"(, "clients": {
         "alice": {"starts": "1s", "does": [{"acquire": "l"}, {"work": "12s"}, {"release": "l"}]},
         "bob": {"starts": "5s", "does": [{"acquire": "l"}, {"work": "1s"}, {"release": "l"}]}},
-      "faults": [{"at": "900ms", "for": ")" + length + R"(", "partition": [["alice"], ["n1", "n2", "n3"]]}]})");
+      "faults": [{"at": "900ms", "for": ")" +
+      length + R"(", "partition": [["alice"], ["n1", "n2", "n3"]]}]})");
   INFO(scenario.title);
   REQUIRE(scenario.clients.size() == 2);
   return scenario;
@@ -37,10 +38,15 @@ TEST_CASE("RedLock.net's unlock cannot overtake its later grant", "[run][after_t
 }
 
 TEST_CASE("requests stay in order exactly if the client keeps its connection", "[run][after_timeout]") {
-  for (const auto& [name, keeps] : {std::pair("redisson-lock", true), {"spring-lock", true}, {"node-redlock", true},
-                                    {"redlock-net", true}, {"set-token", false}, {"redsync", false}}) {
+  for (const auto& [name, keeps] : {std::pair("redisson-lock", true),
+                                    {"spring-lock", true},
+                                    {"node-redlock", true},
+                                    {"redlock-net", true},
+                                    {"set-token", false},
+                                    {"redsync", false}}) {
     CAPTURE(name);
-    Scenario scenario = cut_off_at_first(std::string(R"({"node_timeout": "300ms", "name": ")") + name + "\"}", "3500ms");
+    Scenario scenario =
+        cut_off_at_first(std::string(R"({"node_timeout": "300ms", "name": ")") + name + "\"}", "3500ms");
     CHECK(has_overtaking_request(run(scenario)) == !keeps);
     scenario.clients.front().after_timeout = keeps ? AfterTimeout::reconnect : AfterTimeout::keep_connection;
     CHECK(has_overtaking_request(run(scenario)) == keeps);

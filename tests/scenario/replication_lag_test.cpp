@@ -15,7 +15,8 @@ Run run_with_lag(std::string_view lag, std::string_view fault, std::string_view 
       "algorithm": {{"name": "set-token", "ttl": "30s", "place": "sentinels"}}, "clients": {{
         "alice": {{"starts": "1s", "does": [{{"acquire": "l"}}, {{"work": "25s"}}, {{"release": "l"}}]}},
         "bob": {{"starts": "2s", "does": [{{"acquire": "l"}}, {{"work": "1s"}}, {{"release": "l"}}]}}}},
-      "faults": [{{"when": {{"client": "alice", "acquired": "l"}}, "{}": "m", "after": "{}"}}]}})", lag, fault, after));
+      "faults": [{{"when": {{"client": "alice", "acquired": "l"}}, "{}": "m", "after": "{}"}}]}})",
+                                                             lag, fault, after));
   INFO(scenario.title);
   REQUIRE(scenario.clients.size() == 2);
   return run(scenario);

@@ -1,10 +1,10 @@
 // What Redisson does with a command that gets no answer.
 //
-// A command that could not be sent is tried again, four times at most. One that was sent fails with its timeout, also if
-// its server has died meanwhile. Only a command that is safe to repeat is then sent again, within the same four tries: a
-// renewal or the release of an expirable permit is, a lock script or an unlock is not.
-// Deviation: with replicas, the library puts any script into a batch with WAIT, and repeats that batch too.
-// Source: redisson/redisson, command/RedisExecutor.java, config/BaseConfig.java, config/EqualJitterDelay.java.
+// A command that could not be sent is tried again, four times at most. One that was sent fails with its timeout, also
+// if its server has died meanwhile. Only a command that is safe to repeat is then sent again, within the same four
+// tries: a renewal or the release of an expirable permit is, a lock script or an unlock is not. Deviation: with
+// replicas, the library puts any script into a batch with WAIT, and repeats that batch too. Source: redisson/redisson,
+// command/RedisExecutor.java, config/BaseConfig.java, config/EqualJitterDelay.java.
 #pragma once
 
 #include "sim/kernel/task.hpp"

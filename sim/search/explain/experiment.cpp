@@ -65,8 +65,8 @@ bool drops_writes(const Run& changed, const Run& failed) {
          !std::includes(now.written.begin(), now.written.end(), before.written.begin(), before.written.end());
 }
 
-/// Whether the changed run lacks something without which a check cannot fail at any timing. Contention and late releases
-/// are not among these: to end them is a cure.
+/// Whether the changed run lacks something without which a check cannot fail at any timing. Contention and late
+/// releases are not among these: to end them is a cure.
 bool exercises_less(const Run& changed, const Run& failed) {
   using enum analysis::Observation;
   const analysis::Observations now(changed), before(failed);

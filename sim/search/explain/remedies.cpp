@@ -60,9 +60,12 @@ void release_after_writes(Json& steps) {
     releases.clear();
   };
   const auto writes = [](const Json& step) { return step.contains("write") || step.contains("take"); };
-  const auto decides = [&](const Json& step) { return writes(step) || step.contains("acquire") || step.contains("loop"); };
+  const auto decides = [&](const Json& step) {
+    return writes(step) || step.contains("acquire") || step.contains("loop");
+  };
   for (auto step = steps.begin(); step != steps.end(); ++step) {
-    if (const auto next = std::find_if(step, steps.end(), decides); next == steps.end() || !writes(*next)) add_releases();
+    if (const auto next = std::find_if(step, steps.end(), decides); next == steps.end() || !writes(*next))
+      add_releases();
     if (step->contains("loop")) release_after_writes((*step)["loop"]);
     (step->contains("release") ? releases : edited).push_back(*step);
   }
