@@ -141,7 +141,7 @@ RunResult Simulation::run(std::optional<std::uint64_t> seed) const {
                               {.values = has_experiment(source_->json) ? source_->unchanged : Json(),
                                .changes = source_->changes,
                                .jobs = default_jobs()});
-  if (!source_->changes.empty() && lacks_expected_violation(summary))
+  if (lacks_expected_violation(summary, source_->changes))
     excuse_removed_violations(summary, scenario(), done,
                               *read_scenario_json(source_->unchanged, source_->file, source_->base_directory).scenario);
   const std::string blocked = summary.verdict.passed() ? api::no_progress_text(scenario()) : "";

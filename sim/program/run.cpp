@@ -124,7 +124,7 @@ struct Work {
     };
     if (add_many_runs != nullptr)
       add_many_runs(finished.summary, scenario, {has_experiment(i) ? unchanged[i] : Json(), changes, options, jobs_each, is_interrupted, progress});
-    if (!changes.empty() && lacks_expected_violation(finished.summary))
+    if (lacks_expected_violation(finished.summary, changes))
       if (const ReadResult read = read_scenario_json(unchanged[i], scenario.file, directory_of(scenario.file)); read.scenario)
         excuse_removed_violations(finished.summary, scenario, run, *read.scenario);
     finished.summary.rules = rules;

@@ -1,7 +1,8 @@
 #include "sim/report/changed_run.hpp"
 
+#include <boost/algorithm/string/predicate.hpp>
+
 #include <algorithm>
-#include <set>
 
 namespace lockstep {
 namespace {
@@ -14,20 +15,15 @@ bool describes_failure(const JudgedExpectation& one, const std::vector<JudgedExp
                      [&one](const JudgedExpectation& then) { return then.text == one.text && then.held(); });
 }
 
-/// Turning a client away also removes its violations.
-bool serves_same_clients(const Run& before, const Run& after) {
-  const auto holders = [](const Run& run) {
-    std::set<std::string_view> names;
-    for (const Holding& hold : run.history.beliefs()) names.insert(run.trace.name_of(hold.client));
-    return names;
-  };
-  const std::set<std::string_view> then = holders(before), now = holders(after);
-  return std::includes(now.begin(), now.end(), then.begin(), then.end());
-}
-
 }  // namespace
 
-bool lacks_expected_violation(const Summary& changed) {
+bool lacks_expected_violation(const Summary& changed, const std::vector<Change>& changes) {
+  // What the user has just asked for is no description of the failure.
+  const auto sets_expectation = [](const Change& one) {
+    const std::string path = one.pointer + '/';
+    return path == "/experiment/" || (boost::contains(path, "/expect/") && !boost::contains(path, "/expect/caveats/"));
+  };
+  if (changes.empty() || std::any_of(changes.begin(), changes.end(), sets_expectation)) return false;
   return std::any_of(changed.expectations.begin(), changed.expectations.end(), [](const JudgedExpectation& one) {
     return one.expects_violation && one.outcome == JudgedExpectation::Outcome::failed;
   });
@@ -35,7 +31,7 @@ bool lacks_expected_violation(const Summary& changed) {
 
 void excuse_removed_violations(Summary& changed, const Scenario& scenario, const Run& run, const Scenario& unchanged) {
   const Run before = lockstep::run(unchanged);
-  const bool has_fewer = (violated_checks(run) & ~violated_checks(before)).none() && serves_same_clients(before, run) &&
+  const bool has_fewer = (violated_checks(run) & ~violated_checks(before)).none() &&
                          run.trace.end().since_zero() >= scenario.duration && lack_of_progress(scenario, run).empty();
   if (changed.judgement.result != Judgement::Result::mended && !has_fewer) return;
   const std::vector<JudgedExpectation> then = judge(unchanged, before, Metrics(before, unchanged));

@@ -2,11 +2,13 @@
 #pragma once
 
 #include "sim/report/summary.hpp"
+#include "sim/scenario/variation.hpp"
 
 namespace lockstep {
 
-/// Whether an expected violation is missing, so that the next function has anything to do.
-bool lacks_expected_violation(const Summary& changed);
+/// Whether a violation that the file expects is missing after these changes, so that the next function has anything to
+/// do.
+bool lacks_expected_violation(const Summary& changed, const std::vector<Change>& changes);
 
 /// If the change has only removed violations, and the work still gets done, the expectations that described those no
 /// longer fail. Any other expectation stays as it is. `run` is that of `scenario`, which `changed` summarises.

@@ -36,7 +36,7 @@ Printed printed_for(const Json& file, std::vector<std::string> words) {
   const int status = run_command_line(words, {.console = console, .program_folder = "", .commands = all_commands()});
   std::filesystem::remove(path);
   INFO(err.str());
-  REQUIRE(status <= 1);
+  REQUIRE((status <= 1 || Json::parse(out.str()).at("verdict") == "not tested"));
   return {status, Json::parse(out.str())};
 }
 
@@ -64,8 +64,7 @@ CaveatNames require_agreement(const Json& file) {
   const Printed single = printed_for(file, {"run", "--strict", "--seed", std::to_string(seed)});
   CaveatNames caveats = names_in(single.line.at("caveats"));
   const bool is_violated = !single.line.at("first_violation").is_null();
-  bool is_as_expected = true;
-  for (const Json& one : single.line.at("expectations")) is_as_expected &= one.at("held") == true;
+  const bool is_as_expected = printed_for(file, {"run", "--seed", std::to_string(seed)}).status == 0;
 
   const Printed sweep = printed_for(file, {"sweep", "--strict"});
   CaveatNames of_sweep = names_in(sweep.line.at("caveats"));
@@ -83,7 +82,7 @@ CaveatNames require_agreement(const Json& file) {
   CHECK(run.passed == !is_violated);
   const SweepResult swept = simulation.sweep({.runs = 1, .jobs = 1});
   CHECK(names_in(swept.caveats) == caveats);
-  CHECK(swept.meets_expectations == is_as_expected);
+  CHECK(swept.meets_expectations == (printed_for(file, {"sweep"}).status == 0));
 
   const picture::RecordingPtr shown = picture::record(simulation.scenario(), {.seed = seed});
   CHECK(names_in(json_of_caveats(shown->caveats())) == caveats);

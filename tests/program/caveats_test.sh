@@ -106,7 +106,7 @@ status 0 "$lockstep" run batch --with "$waiting" --with '/expect/numbers={"acqui
 two="/faults=[$unfired, $unfired]"
 status 1 "$lockstep" run batch --strict --quiet --with "$two" --with '/expect/caveats=["unfired_fault:crash alice", "still_waiting"]'
 says out 'pair: fault 2 ('
-says out 'never fired ["unfired_fault:crash alice/2"]'
+says out 'an event that occurs ["unfired_fault:crash alice/2"]'
 status 0 "$lockstep" run batch --strict --details --with "$two" --with '/expect/caveats=["unfired_fault"]'
 says out 'never fired (intended)'
 

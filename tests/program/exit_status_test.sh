@@ -77,10 +77,10 @@ if [ -e /dev/full ]; then
   [ "$found" -eq 2 ] || fail "expected exit status 2 on a full disk, found $found"
 fi
 
-# Who mends the lock of a story has done well, for people; to a machine its expectations count.
+# Who mends the lock of a story has done well, in every format.
 status 0 "$lockstep" run overrun --with /algorithm/ttl=20s
 says out "You have fixed it: no violation remains."
-status 1 "$lockstep" run overrun --with /algorithm/ttl=20s --json
+status 0 "$lockstep" run overrun --with /algorithm/ttl=20s --json
 status 2 "$lockstep" run redlock
 says err "which scenario about \"redlock\"?"
 says err "redlock-calm"

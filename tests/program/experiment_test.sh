@@ -48,7 +48,7 @@ says text "Two holders: from "
 
 # Too few runs establish no bound.
 write bound.json '"parameters": {"/algorithm/ttl": ["30s"]}, "expect": {"probability": {"data": "< 1%"}}'
-sweep 1 bound.json
+sweep 2 bound.json
 says text "does not decide it"
 sweep 0 bound.json --runs "$(sed 's/.*at this rate, \([0-9]*\) runs.*/\1/' text)"
 write bound.json '"expect": {"numbers": {"holders_max": "<= 1"}}'
@@ -61,7 +61,8 @@ says text "miss violations that a duration of 80s shows"
 sweep 1 short.json --with /faults/0/for=50h --strict
 says text "longer runs may corrupt the data"
 # Fencing holds in the longer runs too, so these are long enough.
-sweep 0 short.json --with /faults/0/for=50s --with /algorithm/fencing=true --with /storage/checks_fencing_token=true --strict
+sweep 0 short.json --with /faults/0/for=50s --with /algorithm/fencing=true --with /storage/checks_fencing_token=true --strict \
+  --with '/expect/caveats=["unexpected_violation"]'
 sweep 1 short.json --with /faults/0/for/uniform/1=80s --strict
 says text "≥ "
 sweep 0 short.json --with /faults/0/for=50s --check data
@@ -70,14 +71,14 @@ status 1 "$lockstep" run short.json --with /experiment=null --strict
 says out no_expectation
 sweep 1 short.json --with /faults/0/for=50s --with /algorithm/ttl=45s --strict
 says text "some client never got the lock"
-sed 's/"duration"/"expect": {"caveats": ["ends_too_soon"]}, &/' short.json >declared.json
+sed 's/"duration"/"expect": {"caveats": ["ends_too_soon", "unexpected_violation"]}, &/' short.json >declared.json
 sweep 0 declared.json --with /faults/0/for=50s --strict
 
 # So does a rare one. It also hides a second holder, and a long wait.
 rarely() { sweep 1 "$@" --with /faults/0/for=50s --with /faults/0/probability=0.05 --runs 200 --strict; }
 write rare.json '"expect": {"never": ["data"]}'
 rarely rare.json
-says text "1 not exercised"
+says text "1 undecided"
 rarely short.json --with /algorithm/ttl=45s
 says text "longer runs may show violations"
 write rare.json '"metrics": ["acquire_latency.max"], "expect": {"numbers": {"acquire_latency.max": "< 9s"}}'
@@ -108,7 +109,7 @@ sed 's/<[^>]*>/ /g' late.svg | tr -s ' \n' ' ' | grep -q "before it is renewed" 
 write idle.json '"expect": {"numbers": {"violations.two_holders": "== 0"}}'
 sweep 1 idle.json --with /clients/bob=null --strict --out idle.csv
 says text "1 not exercised"
-grep -q ',mutual_exclusion,.*,false$' idle.csv || fail "the CSV does not mark the check"
+grep -q ',mutual_exclusion,.*,false,,,,$' idle.csv || fail "the CSV does not mark the check"
 late='/faults=[{"at": "30s", "pause": "alice", "for": "5s"}]'
 sweep 1 idle.json --with "$late" --strict
 says text "never fired while a client was active"

@@ -18,7 +18,8 @@ says out '{"checks":["mutual_exclusion","stale_write","lost_update"],"faults":[{
 says out '"file":"found/mine.mutual_exclusion.paused_past_expiry.json"'
 says report.xml '<failure message="two holders, stale write, lost update: alice '
 status 0 "$lockstep" run found
-status 1 "$lockstep" run found --with '/faults=[]' --quiet
+status 0 "$lockstep" run found --with '/faults=[]' --json
+says out '"result":"removed"'
 
 # Saved faults are tried first, on the scenario as it is now.
 status 1 "$lockstep" explore mine.json --faults pause --check data --out found --first

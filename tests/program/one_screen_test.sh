@@ -37,7 +37,7 @@ says out "All violations: two holders"
 says out "Cause of the worst"
 fits run redlock-pause-after-check --until 14s
 says out "paused from 0.050 s to 14.000 s, when the run ended"
-says out "Warning: the run ends with alice still in the critical section"
+says out "The run has a violation after its end: stale write, lost update"
 # A command that exceeds a line is saved.
 export XDG_CACHE_HOME="$PWD/my cache"
 fits run redlock-pause-after-check --with /algorithm/ttl=9s --with "/title=Alice's long pause, and no fencing"

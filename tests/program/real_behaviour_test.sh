@@ -197,5 +197,5 @@ says text "laravel"
 says text "TTL 60 s"
 chosen --settings 'redisTemplate.opsForValue().setIfAbsent(key, uuid, 5, TimeUnit.SECONDS)'
 says text "TTL 5 s"
-chosen --lock redlock --servers 3 --ttl 5min --takes 60s --crashes 1/min --downtime 1s
-says text "No verdict: most nodes restart during"
+status 2 "$lockstep" choose --lock redlock --servers 3 --ttl 5min --takes 60s --crashes 1/min --downtime 1s
+says out "No verdict: most nodes restart during"

@@ -19,7 +19,7 @@ for release in $releases; do
   status 0 "$lockstep" merge shard-1.jsonl shard-2.jsonl --journal both.jsonl
   status 0 "$lockstep" merge both.jsonl --out now.csv
   same_figures grid.csv
-  status 0 "$lockstep" merge shard-1.jsonl --partial
+  status 2 "$lockstep" merge shard-1.jsonl --partial
   says out "Incomplete"
 
   status 2 "$lockstep" sweep gc-pause.json --runs 6 --until 83s --journal numbers.jsonl

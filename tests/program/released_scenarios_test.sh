@@ -21,7 +21,10 @@ for release in $releases; do
     case $found in
       0) ;;
       1) echo "$release $name" >>"$work/failing" ;;
-      *) fail "$release: $file ends with status $found: $(cat "$file.txt")" ;;
+      *)
+        grep -q 'Not tested:' "$file.txt" || fail "$release: $file ends with status $found: $(cat "$file.txt")"
+        echo "$release $name" >>"$work/failing"
+        ;;
     esac
   done <files
 done

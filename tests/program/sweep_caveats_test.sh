@@ -21,7 +21,7 @@ has_caveat() {
   status 1 "$lockstep" sweep busy.json "$@" --strict --junit out.xml
   says out "\"$name\""
   step grep "<failure .*$words" out.xml
-  status 0 "$lockstep" sweep busy.json "$@" --strict --with "/expect/caveats=[\"$name\", \"still_waiting\"]"
+  status 0 "$lockstep" sweep busy.json "$@" --strict --with "/expect/caveats=[\"$name\", \"still_waiting\", \"unexpected_violation\"]"
 }
 
 write '{}'
@@ -75,7 +75,10 @@ status 0 "$lockstep" sweep busy.json --strict --with '/faults=[{"at": "9s", "pau
 
 write '{"never": ["two_holders"]}'
 status 0 "$lockstep" sweep busy.json --strict
-has_caveat ignored_expectation:mutual_exclusion 'never two holders' --with '/faults=[{"at": "5s", "pause": "w-1", "for": "5s"}]'
+pause='/faults=[{"at": "5s", "pause": "w-1", "for": "5s"}]'
+status 1 "$lockstep" sweep busy.json --with "$pause"
+says out 'never two holders: found in'
+status 0 "$lockstep" sweep busy.json --with "$pause" --with '/expect/caveats=["ignored_expectation:mutual_exclusion"]'
 
 # A result that may rest on the rejection of equal tokens says so.
 status 0 "$lockstep" sweep redisson-equal-tokens --runs 2

@@ -103,7 +103,7 @@ status 0 "$lockstep" sweep paused.json --decide "mutual_exclusion < 0.5 @ 99%"
 says out "Yes, with 99 % confidence"
 status 1 "$lockstep" sweep paused.json --decide "mutual_exclusion < 0.05 @ 99%"
 says out "No, with 99 % confidence"
-status 1 "$lockstep" sweep paused.json --decide "mutual_exclusion < 0.13" --runs 100
+status 2 "$lockstep" sweep paused.json --decide "mutual_exclusion < 0.13" --runs 100
 says out "Undecided"
 status 0 "$lockstep" sweep paused.json --until-hits 10 --json
 says out '"finished":"enough hits"'
@@ -144,7 +144,7 @@ says err 'cannot write "nowhere/report.html": No such file or directory'
 status 2 "$lockstep" sweep paused.json --runs 1000000000 --out kept.csv --journal ./kept.csv
 says err "--out would overwrite"
 status 2 "$lockstep" sweep paused.json --runs 1000000000 --out kept.csv --out ./kept.csv
-says err "twice"
+says err "name the same file"
 [ ! -e kept.csv ] || fail "kept.csv was made"
 status 2 "$lockstep" run paused.json --junit nowhere/out.xml
 says err "cannot write"

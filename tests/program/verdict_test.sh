@@ -85,7 +85,8 @@ status 0 "$lockstep" sweep rare.json --runs 100 --with '/expect/caveats=["ignore
 pair shows 1s 2s '"expect": {"sometimes": ["lost_update"], "numbers": {"final.d": "== 1"}}'
 verdict 0 shows.json --with /algorithm/ttl=10s
 says out 'You have fixed it'
-verdict 1 shows.json --with /algorithm/ttl=10s --with /algorithm/retry_count=0
+verdict 1 shows.json --with /algorithm/ttl=10s --with '/faults=[{"at": "0s", "crash": "n1"}]'
+verdict 1 shows.json --with /algorithm/ttl=10s --with '/expect/sometimes=["lost_update", "deadlock"]'
 sed 's/== 1/== 99/' shows.json >wrong-number.json
 sed 's/"final.d": "== 1"/"acquire_latency.max": "< 500ms"/' shows.json >slow.json
 verdict 0 slow.json

@@ -12,13 +12,17 @@ def rows_of(path):
 
 
 def agrees(column, released, now):
+    # One field has the table's value. Where the release had no "pooled", that was the mean.
     if column.startswith("mean"):
-        # One field has the table's value. Before there was "pooled", that was the mean.
-        return "pooled" in released or released[column] in ("", now[column.replace("mean", "pooled")])
+        return column != "mean" or released.get("pooled") or released[column] in ("", now["pooled"])
+    if (column.startswith("pooled") or column == "lower_bound") and not released["pooled"]:
+        return True
     if column == "first_seed":
         return now[column].replace("_", "") == released[column].replace("_", "")
     if column in SHARES_AND_RATES and now["exercised"] == "false":
         return released["hits"] == "0" and now[column] == ""
+    if column in ("pooled_low", "pooled_high") and now["check"].startswith("acquire_latency"):
+        return now[column] in ("", released[column])  # a long tail has no interval
     return now[column] == released[column]
 
 

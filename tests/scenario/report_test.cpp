@@ -95,12 +95,12 @@ TEST_CASE("a line of JSON has every field of the contract", "[report]") {
   CHECK_FALSE(line.contains("wall_s"));
 }
 
-TEST_CASE("numbers in JSON stay integers, and a run without violations says null", "[report]") {
+TEST_CASE("numbers in JSON stay exact, and a run without violations says null", "[report]") {
   Run run = overlap();
   run.violations.clear();
   run.seed = UINT64_MAX;
   const std::string text = json_line(summarise(paused_client(), run), {});
-  CHECK_THAT(text, ContainsSubstring("\"seed\":18446744073709551615"));
+  CHECK_THAT(text, ContainsSubstring(R"("seed":"18446744073709551615")"));
   CHECK_THAT(text, ContainsSubstring("\"simulated_ns\":20000000000,"));
   CHECK_THAT(text, ContainsSubstring("\"first_violation\":null"));
   CHECK_THAT(text, ContainsSubstring("\"ok\":false"));
@@ -150,9 +150,9 @@ TEST_CASE("the table has a row per scenario, with columns that fit them all", "[
   Desk desk;
   const VerdictTable table(desk.console, {{"paused-client", "A paused client outlives its lease"}, {"x", "y"}}, {});
   CHECK(table.heading() ==
-        "        scenario       title                               grants   first at  violation");
+        "          scenario       title                               grants   first at  violation");
   CHECK(table.row(summarise(paused_client(), overlap())) ==
-        "ok      paused-client  A paused client outlives its lease       2   12.000 s  two holders");
+        "ok        paused-client  A paused client outlives its lease       2   12.000 s  two holders");
 }
 
 TEST_CASE("in 80 columns a row has room for the longest name and what broke", "[report]") {
@@ -163,7 +163,7 @@ TEST_CASE("in 80 columns a row has room for the longest name and what broke", "[
   Scenario scenario = paused_client();
   scenario.name = longest;
   CHECK(columns_of(table.heading()) <= 80);
-  CHECK(table.row(summarise(scenario, overlap())) == "ok      " + longest + "   12.000 s  two holders");
+  CHECK(table.row(summarise(scenario, overlap())) == "ok        " + longest + "   12.000 s  two holders");
   for (std::size_t check = 0; check < check_count; ++check) CHECK(columns_of(title_of(static_cast<Check>(check))) <= 23);
 }
 

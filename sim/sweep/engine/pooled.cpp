@@ -44,11 +44,13 @@ double relative_spread(const std::vector<double>& influence, double value) {
 /// For Pooled::runs_needed of a mean. Any queue makes groups a little skewed, and by chance more so. That misleads only
 /// if they also differ a lot, and if it is the large ones that stand out.
 std::uint64_t runs_needed_for(const Pooled& mean, std::uint64_t runs) {
-  constexpr double harmless_spread = 0.15;
-  if (relative_spread(mean.influence, mean.value) <= harmless_spread) return 0;
-  const auto [least, most] = std::minmax_element(mean.influence.begin(), mean.influence.end());
+  // Skewness times spread. Short runs of a half-loaded M/M/1 queue, whose intervals hold, exceed it once in a hundred.
+  constexpr double harmless = 0.8;
   const double groups = groups_needed(mean.influence);
-  if (groups <= run_groups || *most < -*least) return 0;
+  if (groups <= run_groups || std::sqrt(groups / 25) * relative_spread(mean.influence, mean.value) <= harmless)
+    return 0;
+  if (const auto [least, most] = std::minmax_element(mean.influence.begin(), mean.influence.end()); *most < -*least)
+    return 0;
   const double needed = groups * static_cast<double>(runs) / static_cast<double>(mean.influence.size());
   const double unit = std::pow(10.0, std::floor(std::log10(needed)) - 1);  // it is not known to more than two digits
   return static_cast<std::uint64_t>(std::ceil(needed / unit) * unit);

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "algorithms/user/user_locks.hpp"
+#include "sim/child/lock_command.hpp"
 #include "sim/scenario/cost/costs.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/sweep/engine/crew.hpp"
@@ -55,11 +57,14 @@ void add_own_run(SweepReport& report, std::size_t jobs, const std::function<bool
   const bool is_as_written = plan.changes.empty() && report.provenance.empty();
   const ReadResult read =
       is_as_written ? read_scenario_json(plan.scenario, plan.file, plan.base_directory) : ReadResult();
-  if (!read.scenario) {
+  // Journals can be merged where their lock's program is missing.
+  const bool lacks_lock = read.scenario && read.scenario->algorithm.name == command_algorithm && lock_command().empty();
+  if (!read.scenario || lacks_lock) {
     if (expect.size() > expect.count("caveats") + expect.count("never"))
       report.own_run = {{.text = "what the file expects of its own run",
                          .outcome = JudgedExpectation::Outcome::left_out,
-                         .found = "these runs are of a changed scenario or of another version",
+                         .found = lacks_lock ? "no --lock-command was given"
+                                             : "these runs are of a changed scenario or of another version",
                          .is_intended = true,
                          .expects_violation = expect.contains("sometimes") || expect.contains("probability")}};
     return;
