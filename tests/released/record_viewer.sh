@@ -35,4 +35,4 @@ for name in moves puzzle experiment overrun; do
   window=
 done
 [ "$(drafts | wc -l)" -eq "$count" ]
-drafts >"$out/drafts-v1.txt"
+drafts | sed "s|$work|/recorded|g" >"$out/drafts-v1.txt"
