@@ -76,7 +76,7 @@ class StillPainter {
 
   void paint_heading() {
     const Scenario& scenario = recording_.scenario;
-    const std::string& title = scenario.title.empty() ? scenario.name : scenario.title;
+    const std::string& title = !options_.title.empty() ? options_.title : scenario.title.empty() ? scenario.name : scenario.title;
     const bool is_long = is_slide() && metrics_.width(Face::title, title) > right() - margin();
     write(title, is_long ? Face::strong : Face::title, look_.ink, margin());
     if (!scenario.question.empty() && !is_slide()) write(scenario.question, Face::text, look_.quiet, margin());
@@ -124,9 +124,12 @@ class StillPainter {
                         .metrics = metrics_,
                         .width = format_.width - 2 * inset(),
                         .height = 1000,
+                        .own_time = options_.own_time,
+                        .details = options_.details,
                         .from_afar = is_slide(),
                         .overview = false,
-                        .folding = options_.axis != nullptr ? &recording_.folding : &excerpt_.folding,
+                        .folding = options_.axis == nullptr ? &excerpt_.folding : options_.all_lanes ? nullptr : &recording_.folding,
+                        .messages = options_.messages,
                         .every_message = options_.axis != nullptr,
                         .cause = options_.cause,
                         .can_scroll = false};

@@ -19,6 +19,9 @@ struct StillOptions {
   const CauseSteps* cause = nullptr;    ///< in place of the recording's own
   const Axis* axis = nullptr;           ///< with `view`: the part to show, in place of the one that matters most
   View view{};
+  bool own_time = false, details = false, messages = true;  ///< as in TimelineInput
+  bool all_lanes = false;                                   ///< with `axis`: none is merged or hidden
+  std::string title = {};                                   ///< in place of the scenario's
 };
 
 /// The size of a picture in pixels.
