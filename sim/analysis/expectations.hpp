@@ -40,6 +40,7 @@ struct JudgedExpectation {
   std::optional<NumberExpectation> bound{};
   bool expects_violation = false;
   std::vector<std::size_t> points{};  ///< of a sweep: those that it is about
+  std::string place{};                ///< of an experiment's: its JSON pointer in the file
 
   bool held() const { return outcome == Outcome::held || outcome == Outcome::not_exercised; }
 };

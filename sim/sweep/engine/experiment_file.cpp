@@ -116,16 +116,23 @@ void read_assertions(const JsonCursor& at, const std::optional<std::string>& var
   ObjectCursor object(at, experiment_expect_settings);
   if (!object) return;
   const std::vector<Variation> selection = read_selection(object.take("at"), experiment.parameters);
-  const auto add = [&](Kind kind, std::size_t hit) -> ExperimentExpectation& {
-    return experiment.expectations.emplace_back(ExperimentExpectation{kind, variant, selection, hit});
+  const auto add = [&](Kind kind, std::size_t hit, const JsonCursor& place) -> ExperimentExpectation& {
+    return experiment.expectations.emplace_back(
+        ExperimentExpectation{.kind = kind, .variant = variant, .at = selection, .hit = hit, .place = place.pointer()});
   };
-  for (const std::size_t hit : read_hits(object.take("never"))) add(Kind::never, hit);
-  for (const std::size_t hit : read_hits(object.take("sometimes"))) add(Kind::sometimes, hit);
+  for (const auto& [kind, key] : {std::pair(Kind::never, "never"), {Kind::sometimes, "sometimes"}}) {
+    const std::optional<JsonCursor> list = object.take(key);
+    const std::vector<JsonCursor> names = each_of(list);
+    for (const std::size_t hit : read_hits(list))
+      add(kind, hit, *std::find_if(names.begin(), names.end(), [hit](const JsonCursor& name) {
+            return hit_named(label_of(name.value())) == hit;
+          }));
+  }
   for (const auto& [name, bound] : members_of(object.take("probability"), R"(an object such as {"data": "< 1%"})")) {
     const std::optional<std::size_t> hit = read_hit(name, bound);
     const std::optional<Claim> claim = parse_claim(label_of(bound.value()));
     if (!claim) bound.expected(std::string(a_claim));
-    if (hit && claim) add(Kind::probability, *hit).claim = *claim;
+    if (hit && claim) add(Kind::probability, *hit, bound).claim = *claim;
   }
   for (const auto& [metric, bounds] : members_of(object.take("numbers"), R"(an object such as {"refusals": "< 2"})"))
     for (const JsonCursor& bound : each_of(bounds)) {
@@ -135,7 +142,7 @@ void read_assertions(const JsonCursor& at, const std::optional<std::string>& var
         continue;
       }
       experiment.bounds.push_back({fmt::format("{} {}", metric, comparison), bound.pointer()});
-      add(Kind::number, any_check).bound = experiment.bounds.back().text;
+      add(Kind::number, any_check, bound).bound = experiment.bounds.back().text;
     }
   if (experiment.expectations.size() + at.problems().count() == before)
     at.expected(R"("never", "sometimes", "probability" or "numbers")", "no assertion");

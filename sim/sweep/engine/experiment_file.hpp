@@ -26,6 +26,7 @@ struct ExperimentExpectation {
   Claim claim{};
   std::string bound{};         ///< on a number: "acquisitions >= 2"
   bool needs_all_runs = true;  ///< false for one from outside of "experiment", where the file does not say how many
+  std::string place{};         ///< its JSON pointer in the file, if it is in "experiment"
 };
 
 struct ExperimentSpec {

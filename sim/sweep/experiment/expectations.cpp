@@ -109,6 +109,7 @@ class SweepJudge {
                        : worst_of(points, [&](std::size_t point) { return judge_point(point, expected); });
     worst.text = (variant.empty() ? "" : variant + ": ") + text_of(expected, report_.plan);
     worst.points = points;
+    worst.place = expected.place;
     return worst;
   }
 
