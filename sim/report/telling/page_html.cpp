@@ -63,7 +63,7 @@ std::string_view sign_of(Tone tone) { return tone == Tone::danger ? "\u25B2 " : 
 
 }  // namespace
 
-std::string page_html(const Recording& recording, Occasion occasion) {
+std::string page_html(const Recording& recording, Occasion occasion, const Json& outside_files) {
   const Told story = told(recording);
   const Scenario& scenario = recording.scenario;
   if (occasion != Occasion::page)
@@ -117,6 +117,7 @@ std::string page_html(const Recording& recording, Occasion occasion) {
   Json for_students = to_json(scenario);
   for_students.erase("answer");
   name_outside_files(for_students, scenario.file);
+  name_listed_files(for_students, outside_files);
   out += fmt::format(
       "</table>\n</details>\n<details><summary>The scenario file</summary>\n<pre><code>{}</code></pre>\n</details>\n",
       markup::xml_escaped(file_text(for_students)));

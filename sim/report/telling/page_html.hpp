@@ -4,12 +4,14 @@
 
 #include <string>
 
+#include "sim/input/json_text.hpp"
 #include "sim/report/picture/occasion.hpp"
 #include "sim/report/picture/recording.hpp"
 
 namespace lockstep::picture {
 
 /// For a slide or a handout: a page with nothing but that picture, as large as the window.
-std::string page_html(const Recording& recording, Occasion occasion = Occasion::page);
+/// `outside_files`: of list_outside_files(), if the scenario's file may no longer tell them.
+std::string page_html(const Recording& recording, Occasion occasion = Occasion::page, const Json& outside_files = {});
 
 }  // namespace lockstep::picture

@@ -31,39 +31,36 @@ void replace_equal_values(Json& values, const Json& content, const std::function
     for (Json& part : values) replace_equal_values(part, content, replacement);
 }
 
-/// The reference that is to be written for a file, given the one in the source.
-using Renaming = std::function<std::string(const std::string& reference)>;
+const Json::json_pointer& measurements_pointer() {
+  static const Json::json_pointer pointer("/empirical/file");
+  return pointer;
+}
 
 /// For each reference in `part`, which belongs to a scenario file in `folder`.
-void name_files_of(const Json& part, const std::string& folder, const Renaming& rename, Json& values) {
-  static const Json::json_pointer measurements("/empirical/file");
+void list_files_of(const Json& part, const std::string& folder, Json& listed) {
+  const auto add = [&](const Json& content) {
+    listed.push_back({{"folder", real_path_of(folder).string()}, {"written", part}, {"content", content}});
+  };
   if (part.is_string()) {
     const auto& reference = part.get_ref<const std::string&>();
     if (!is_lua_file_name(reference) || !is_outside_folder(reference, folder)) return;
     Json embedded = {{"algorithm", {{"lua", reference}}}};
     embed_lua_files(embedded, folder);
-    if (const Json& lines = embedded["algorithm"]["lua"]; lines.is_array())
-      replace_equal_values(values, lines, [&] { return rename(reference); });
-  } else if (part.contains(measurements) && part[measurements].is_string()) {
-    const auto& reference = part[measurements].get_ref<const std::string&>();
-    if (!is_outside_folder(reference, folder)) return;
+    if (const Json& lines = embedded["algorithm"]["lua"]; lines.is_array()) add(lines);
+  } else if (part.contains(measurements_pointer()) && part[measurements_pointer()].is_string()) {
+    if (!is_outside_folder(part[measurements_pointer()].get<std::string>(), folder)) return;
     Problems problems;
     const reading::Reading context{.scenario = {}, .problems = problems, .base_directory = folder};
     if (const std::optional<Distribution> read = reading::read_distribution(JsonCursor(part, "", problems), context))
-      replace_equal_values(values, to_json(*read), [&] {
-        Json named = part;
-        named[measurements] = rename(reference);
-        return named;
-      });
+      add(to_json(*read));
   } else if (part.is_structured()) {
-    for (const Json& member : part) name_files_of(member, folder, rename, values);
+    for (const Json& member : part) list_files_of(member, folder, listed);
   }
 }
 
-void name_files_of_source(const std::string& source, const Renaming& rename, Json& values) {
-  if (std::error_code error; !std::filesystem::is_regular_file(source, error)) return;  // a pipe is read only once
-  if (const ReadValues written = read_written_values(source); written.json)
-    name_files_of(*written.json, directory_of(source), rename, values);
+Json list_files_of_source(const std::string& source) {
+  if (std::error_code error; !std::filesystem::is_regular_file(source, error)) return {};  // a pipe is read only once
+  return list_outside_files(read_written_values(source).json.value_or(Json()), directory_of(source));
 }
 
 /// The name of a symbolic link in the folder that leads to the file.
@@ -76,6 +73,13 @@ std::string link_in(const std::filesystem::path& folder, const std::filesystem::
   return name;
 }
 
+/// `reference` is that of a scenario file in `source`, and the result that of one in `folder`.
+std::string reference_from(const std::string& folder, const std::string& reference, const std::string& source) {
+  const std::filesystem::path target = real_path_of(folder), file = referenced_file(reference, source);
+  if (target == real_path_of(source) && std::filesystem::path(reference).is_relative()) return reference;
+  return is_lua_file_name(reference) ? file.lexically_proximate(target).generic_string() : link_in(target, file);
+}
+
 }  // namespace
 
 bool is_outside_folder(const std::string& reference, const std::string& folder) {
@@ -83,18 +87,32 @@ bool is_outside_folder(const std::string& reference, const std::string& folder) 
   return way.empty() || *way.begin() == "..";
 }
 
+Json list_outside_files(const Json& written, const std::string& folder) {
+  Json listed = Json::array();
+  list_files_of(written, folder, listed);
+  return listed;
+}
+
+std::vector<std::string> name_listed_files(Json& values, const Json& listed, const std::optional<std::string>& folder) {
+  std::vector<std::string> references;
+  for (const Json& file : listed)
+    replace_equal_values(values, file.at("content"), [&] {
+      Json named = file.at("written");
+      Json& reference = named.is_string() ? named : named[measurements_pointer()];
+      if (folder)
+        reference = reference_from(*folder, reference.get<std::string>(), file.at("folder").get<std::string>());
+      references.push_back(reference.get<std::string>());
+      return named;
+    });
+  return references;
+}
+
 void name_outside_files(Json& values, const std::string& source) {
-  name_files_of_source(
-      source, [](const std::string& reference) { return reference; }, values);
+  name_listed_files(values, list_files_of_source(source));
 }
 
 void name_outside_files_for_copy(Json& values, const std::string& source, const std::string& folder) {
-  const auto rename = [&](const std::string& reference) {
-    const std::filesystem::path target = real_path_of(folder), file = referenced_file(reference, directory_of(source));
-    if (target == real_path_of(directory_of(source))) return reference;
-    return is_lua_file_name(reference) ? file.lexically_proximate(target).generic_string() : link_in(target, file);
-  };
-  name_files_of_source(source, rename, values);
+  name_listed_files(values, list_files_of_source(source), folder);
 }
 
 }  // namespace lockstep
