@@ -164,6 +164,35 @@ if [ -x "$lockstep-viz" ]; then
   done
 fi
 
+# A scenario and a view of it are one student's, whether the view carries it or only names it.
+rm -rf pairs
+mkdir pairs pairs/dan
+unsolved=$(ls "$source_folder"/scenarios/*/overrun.json)
+solved=$submissions/overrun/right-scenario.json
+edit='[{"op": "replace", "path": "/algorithm/ttl", "value": "20s"}]'
+view() { printf '{"lockstep_view": 1, "scenario": %s, "overrides": %s}\n' "$1" "$2"; }
+cp "$solved" pairs/ada.json
+view '"ada.json"' '[]' >pairs/ada.view.json
+cp "$unsolved" pairs/bob.json
+view "$(cat "$unsolved")" "$edit" >pairs/bob.view.json
+cp "$solved" pairs/cy.json
+view '"/home/cy/cy.json"' '[{"op": "replace", "path": "/title", "value": "Mine"}]' >pairs/cy.view.json
+cp "$solved" pairs/dan/mine.json
+view "$(cat "$solved")" '[]' >pairs/dan/seen.view.json
+status 0 "$lockstep" grade overrun pairs --csv pairs.csv
+[ "$(tail -n +2 pairs.csv | cut -d, -f1,2 | tr -d '"' | tr '\n' ' ')" = 'ada,pass bob,pass cy,pass dan,pass ' ] || fail "$(cat pairs.csv)"
+says out 'graded: bob.view.json'
+status 0 "$lockstep" grade overrun pairs/ada.json pairs/ada.view.json --csv pairs.csv
+[ "$(tail -n +2 pairs.csv | cut -d, -f1,2)" = '"ada",pass' ] || fail "$(cat pairs.csv)"
+# The view's edits are made to her file, which has the right TTL. With the exercise's, this renewal would come too late.
+view '"ada.json"' '[{"op": "add", "path": "/algorithm/extension", "value": {"every": "18s"}}]' >pairs/ada.view.json
+status 0 "$lockstep" grade overrun pairs
+says out 'graded: ada.view.json'
+# Two answers, of which neither goes on from the other.
+view "$(cat "$unsolved")" '[{"op": "replace", "path": "/algorithm/ttl", "value": "11s"}]' >pairs/ada.view.json
+status 1 "$lockstep" grade overrun pairs
+says out '2 possible answers'
+
 # Nothing for students has the answer.
 for format in html svg mmd txt jsonl; do step "$lockstep" export overrun --out "found/page.$format"; done
 step "$lockstep" sweep overrun --runs 2 --out found/sweep.html

@@ -13,6 +13,7 @@
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/link/link.hpp"
+#include "sim/teach/classroom/saved_views.hpp"
 
 namespace lockstep::grading {
 namespace {
@@ -84,6 +85,7 @@ Selection answer_among(const Exercise& exercise, const HandedFiles& files) {
   std::vector<const HandedFile*> named = best_candidates(exercise, files);
   std::set<std::string> contents;
   std::erase_if(named, [&contents](const HandedFile* file) { return !contents.insert(text_of(*file)).second; });
+  named = without_repeats(exercise, std::move(named));
   if (named.size() == 1) return {named.front()};
   if (named.size() > 1)
     return {named.front(),

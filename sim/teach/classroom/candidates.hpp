@@ -18,7 +18,7 @@ struct Selection {
   std::string problem{};   ///< there is no candidate, or more than one
 };
 
-/// The only candidate, of which copies do not count. Needs: there is a file.
+/// The only candidate, of which copies and mere views do not count. Needs: there is a file.
 Selection answer_among(const Exercise& exercise, const HandedFiles& files);
 
 }  // namespace lockstep::grading

@@ -8,6 +8,7 @@
 
 #include "sim/teach/classroom/archive.hpp"
 #include "sim/teach/classroom/candidates.hpp"
+#include "sim/teach/classroom/saved_views.hpp"
 #include "sim/teach/classroom/students.hpp"
 
 namespace lockstep::grading {
@@ -15,10 +16,12 @@ namespace {
 
 namespace fs = std::filesystem;
 
-bool is_zip_file(const std::string& path) {
+bool is_plain_file(const std::string& path) {
   std::error_code error;
-  return is_zip_name(path) && fs::is_regular_file(fs::symlink_status(path, error));
+  return fs::is_regular_file(fs::symlink_status(path, error));
 }
+
+bool is_zip_file(const std::string& path) { return is_zip_name(path) && is_plain_file(path); }
 
 bool has_several_tops(const Student& student) {
   const std::string& first = student.attempts.begin()->second.front().place.front();
@@ -34,6 +37,8 @@ HandIn hand_in_of(const Exercise& exercise, const Student& student) {
   const Selection answer = answer_among(exercise, latest);
   HandIn hand_in{student.name, *answer.file};
   if (!answer.problem.empty()) hand_in.answer.problem = answer.problem;
+  if (std::optional<std::string> whole = view_with_its_scenario(exercise, *answer.file, latest))
+    hand_in.answer.bytes = std::move(whole);
   if (student.attempts.size() > 1)
     hand_in.note = fmt::format("latest of {} attempts, {}", student.attempts.size(), latest_time);
   const std::size_t skipped = has_several_tops(student) ? 0 : 1;
@@ -70,6 +75,14 @@ class RosterReader {
 
   Roster read(const std::vector<std::string>& paths) && {
     std::set<std::string> given, answers;
+    for (const std::string& path : paths)
+      if (const std::string scenario = scenario_name_for(path); scenario != path && is_plain_file(path) &&
+                                                                is_plain_file(scenario) &&
+                                                                std::count(paths.begin(), paths.end(), scenario) > 0) {
+        views_[scenario] = path;
+        given.insert((fs::path(path) / "").string());
+        roster_.disk_files.push_back(path);
+      }
     for (const std::string& path : paths) {
       if (is_full() || !given.insert((fs::path(path) / "").string()).second) continue;
       std::vector<HandIn>& students = roster_.students;
@@ -118,6 +131,10 @@ class RosterReader {
       add_class(files_in_folder(path, listed), prefix);
     else if (is_zip_file(path))
       add_zip(path, prefix, is_one_of_several);
+    else if (const auto view = views_.find(path); view != views_.end())
+      add_class(
+          {{{fs::path(path).filename().string()}, path}, {{fs::path(view->second).filename().string()}, view->second}},
+          "");
     else if (!listed.empty())
       roster_.students.push_back({listed.front().student, {.path = path}});
   }
@@ -171,9 +188,10 @@ class RosterReader {
       student.name.insert(0, prefix);
       HandedFiles& own = student.attempts.begin()->second;
       std::error_code error;
-      if (is_file(student) && is_export && !is_zip_name(own.front().path) && !fs::is_directory(own.front().path, error))
+      if (is_file(student) && own.size() == 1 && is_export && !is_zip_name(own.front().path) &&
+          !fs::is_directory(own.front().path, error))
         roster_.ignored.push_back(own.front().path);
-      else if (is_file(student))
+      else if (is_file(student) && own.size() == 1)
         roster_.students.push_back({student.name, std::move(own.front())});
       else if (student.known == Student::Known::by_folder && is_platform_export(unwrapped(exercise_, own)))
         add_class(std::move(own), student.name + '/');
@@ -186,7 +204,8 @@ class RosterReader {
   const std::string& zip_encoding_;
   std::vector<std::string>& problems_;
   Roster roster_;
-  std::uint64_t unpacked_bytes_ = 0;  // of all archives
+  std::map<std::string, std::string> views_;  // of the paths that were given, by their scenario's
+  std::uint64_t unpacked_bytes_ = 0;          // of all archives
 };
 
 }  // namespace

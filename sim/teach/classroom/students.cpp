@@ -6,6 +6,7 @@
 
 #include "sim/teach/classroom/candidates.hpp"
 #include "sim/teach/classroom/platform_names.hpp"
+#include "sim/teach/classroom/saved_views.hpp"
 
 namespace lockstep::grading {
 namespace {
@@ -29,8 +30,17 @@ std::vector<Student> students_of(HandedFiles files) {
   const std::map<std::string, PlatformName> platform = platform_names(files);
   std::vector<Student> students;
   std::vector<std::string> ids;
-  std::map<std::string, std::size_t> indices, uses;
+  std::map<std::string, std::size_t> indices, owners, uses;
+  std::set<std::string> loose;
+  for (const HandedFile& file : files)
+    if (file.place.size() == 1 && !platform.contains(file.place.front())) loose.insert(file.place.front());
+  HandedFiles views;
   for (HandedFile& file : files) {
+    if (const std::string& name = file.place.front();
+        file.place.size() == 1 && scenario_name_for(name) != name && loose.contains(scenario_name_for(name))) {
+      views.push_back(std::move(file));
+      continue;
+    }
     const std::string top = file.place.front(), stem = std::filesystem::path(top).stem().string();
     const auto named = platform.find(top);
     const Known known = named != platform.end() ? Known::by_platform
@@ -42,6 +52,7 @@ std::vector<Student> students_of(HandedFiles files) {
     // An archive may have two files of one name.
     const std::size_t index =
         known == Known::by_file ? students.size() : indices.try_emplace(name.key, students.size()).first->second;
+    if (known == Known::by_file) owners[top] = index;
     if (index == students.size()) {
       students.push_back({name.student, known});
       ids.push_back(name.id);
@@ -49,6 +60,8 @@ std::vector<Student> students_of(HandedFiles files) {
     }
     students[index].attempts[name.attempt].push_back(std::move(file));
   }
+  for (HandedFile& view : views)
+    students[owners.at(scenario_name_for(view.place.front()))].attempts.begin()->second.push_back(std::move(view));
   for (std::size_t i = 0; i < students.size(); ++i)
     if (uses[students[i].name] > 1 && !ids[i].empty()) students[i].name += " (" + ids[i] + ")";
   return students;
@@ -70,13 +83,17 @@ bool is_class(const Exercise& exercise, const HandedFiles& files) {
     const std::string& top = file.place.front();
     if (platform_of(top) != Platform::none) return true;
     if (file.place.size() > 1) folders[top].push_back(file);
-    if (is_zip_name(top) || is_own_work(exercise, file)) with_work.insert(top);
+    if (is_zip_name(top) || is_own_work(exercise, file)) with_work.insert(scenario_name_for(top));
   }
   const auto has_candidate = [&exercise](const auto& folder) {
     return !best_candidates(exercise, folder.second).empty();
   };
-  return with_work.size() > 1 || best_candidates(exercise, files).size() > 1 ||
-         std::count_if(folders.begin(), folders.end(), has_candidate) > 1;
+  std::multiset<std::string> answers;
+  for (const HandedFile* const file : best_candidates(exercise, files)) answers.insert(file->path);
+  std::erase_if(answers, [&answers](const std::string& path) {
+    return scenario_name_for(path) != path && answers.contains(scenario_name_for(path));
+  });
+  return with_work.size() > 1 || answers.size() > 1 || std::count_if(folders.begin(), folders.end(), has_candidate) > 1;
 }
 
 bool is_platform_export(const HandedFiles& files) {

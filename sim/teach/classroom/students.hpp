@@ -17,6 +17,7 @@ struct Student {
 };
 
 /// Each file, folder or archive at the top is a student's, unless a platform's names say which belong together.
+/// NAME.view.json goes with NAME.json.
 std::vector<Student> students_of(HandedFiles files);
 
 /// Without the folders that hold everything.

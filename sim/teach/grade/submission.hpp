@@ -27,7 +27,7 @@ struct Submission {
   std::string problem;  ///< why there is no scenario
 };
 
-/// The edits of a view file or a link are made to the exercise's scenario, whichever file they name.
+/// The edits of a view file or a link are made to the scenario that it carries, or else to the exercise's.
 Submission read_submission(const Exercise& exercise, const std::string& path);
 /// The same of a file's content, in any of the usual encodings. The name tells a Lua lock from the other kinds.
 Submission submission_from_text(const Exercise& exercise, std::string_view bytes, const std::string& file_name);
