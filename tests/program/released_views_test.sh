@@ -1,9 +1,12 @@
-# A released view file opens whole: saving it again gives the same file, apart from the digest of the run.
+# A released view file opens whole: saving it again gives the same file, apart from the digest of the run, and from the
+# scenario, which a view now carries.
 . "$(dirname "$0")/released_support.sh"
 viewer=$(dirname "$lockstep")/lockstep-viz
 [ -x "$viewer" ] || exit 77
 
-content() { tr -d ' \n' <"$1" | sed 's/"digest":"[0-9a-f]*",//'; }
+content() {
+  sed '/^  "scenario": {$/,/^  },$/d; s/^  "source":/"scenario":/' "$1" | tr -d ' \n' | sed 's/"digest":"[0-9a-f]*",//'
+}
 
 for release in $(cd "$released" && dirname -- */saved.view.json); do
   enter "$release"

@@ -240,7 +240,7 @@ TEST_CASE("documents: a file keeps its texts when it gets an experiment, and its
   for (const char* key : {"title", "question", "lesson"}) CHECK(saved[key] == Json::parse(lecture_text)[key]);
 }
 
-TEST_CASE("documents: an export has the document's name, and replaces only its own earlier one unasked") {
+TEST_CASE("documents: an export has the document's name, and asks before it replaces another file") {
   enter_authors_folder();
   Author user;
   user.act("scenario.new");
@@ -256,6 +256,7 @@ TEST_CASE("documents: an export has the document's name, and replaces only its o
   user.key("Ctrl+Shift+E");
   user.act("client.add");
   user.key("Ctrl+Shift+E");
+  user.tap("confirm/yes");
   CHECK(on_disk("race.svg").find("bob") != std::string::npos);
   user.act("export.svg", "race.json");
   CHECK(user.is_asked());

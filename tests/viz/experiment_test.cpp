@@ -32,7 +32,7 @@ Json authors_experiment() {
     "populations": {"w": {"count": 2, "lock": "job", "think": {"exponential": "3s"}, "hold": "1s", "read_modify_write": "db"}},
     "faults": [{"at": "30s", "crash": "n1", "for": "1s"}, {"rate": "1/min", "pause": "w", "for": "5s"}],
     "experiment": {"runs": 30,
-      "variants": {"SETNX": {"/algorithm/name": "setnx", "/nodes/count": 1}, "Redlock": {"expect": {"never": ["two_holders"]}}},
+      "variants": {"SETNX": {"/algorithm/name": "setnx", "/nodes/count": 1}, "Redlock": {"expect": {"sometimes": ["two_holders"]}}},
       "parameters": {"/populations/w/hold": ["500ms", "1s"], "/faults/1/for": "3s..6s/3s"},
       "checks": ["two_holders"],
       "expect": [{"at": {"/faults/1/for": "6s"}, "probability": {"two_holders": "< 95%"}}]}})");

@@ -403,7 +403,7 @@ TEST_CASE("a view file opens the same run at the same place") {
     REQUIRE(viewer.perform("view.save", file));
     viewer.settle();
   }
-  CHECK(std::filesystem::file_size(file) < 2048);
+  CHECK(std::filesystem::file_size(file) < 2048 + std::filesystem::file_size(catalogue("gc-pause")));
   Viewer again("");
   again.open(file);
   again.settle();

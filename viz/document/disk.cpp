@@ -60,6 +60,13 @@ bool is_in_folder(const std::string& path, const std::string& folder) {
   return !folder.empty() && resolved_path(path).string().starts_with((resolved_path(folder) / "").string());
 }
 
+std::string path_from_folder_of(const std::string& file, const std::string& path) {
+  const auto folder_of = [](const std::string& one) {
+    return resolved_path(std::filesystem::path(absolute_path(one)).parent_path().string());
+  };
+  return (folder_of(path).lexically_relative(folder_of(file)) / file_name_in(path)).lexically_normal().generic_string();
+}
+
 std::string file_name_in(const std::string& path) { return std::filesystem::path(path).filename().string(); }
 
 std::string unused_path(const std::string& wanted) {

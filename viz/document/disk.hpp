@@ -23,6 +23,8 @@ std::string absolute_path(const std::string& path);
 /// Neither has to exist. False if one is empty.
 bool is_same_path(const std::string& one, const std::string& other);
 bool is_in_folder(const std::string& path, const std::string& folder);
+/// The relative path, with slashes. On another drive there is none, and it is the file's name.
+std::string path_from_folder_of(const std::string& file, const std::string& path);
 std::string file_name_in(const std::string& path);
 /// "chart.svg", or else "chart-2.svg" and so on.
 std::string unused_path(const std::string& wanted);

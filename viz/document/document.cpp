@@ -4,14 +4,17 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <utility>
 
 #include "sim/input/limits.hpp"
 #include "sim/input/plain_text.hpp"
 #include "sim/input/portable_path.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
+#include "sim/scenario/format/outside_files.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/user_lock.hpp"
 #include "viz/document/disk.hpp"
+#include "viz/document/scripts.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -70,6 +73,12 @@ std::string path_beside(const std::string& scenario, const std::string& referenc
   return (folder / portable_path(folder, reference)).string();
 }
 
+void note_outside_files(const Json& written, const std::string& file, Document& document) {
+  Json& known = document.outside_files;
+  for (const Json& one : list_outside_files(written, directory_of(file)))
+    if (std::find(known.begin(), known.end(), one) == known.end()) known.push_back(one);
+}
+
 Document read_document(const std::string& path) {
   Document document;
   std::error_code error;
@@ -82,6 +91,7 @@ Document read_document(const std::string& path) {
   document.source = absolute_path(path);
   document.text = measuring::utf16_as_utf8(*bytes);
   document.values = values_in_text(*bytes);
+  note_outside_files(document.values, path, document);
   use_lock_command(document.values);
   embed_lua_files(document.values, directory_of(path));
   return document;
@@ -92,15 +102,22 @@ std::vector<std::string> objections_to(const WriteRequest& request, const Docume
   std::vector<std::string> objections;
   const bool is_export = request.version.is_null();
   // Having read a file allows only Save to replace it: Save as and exports would put something else there.
-  const bool may_replace = is_export || is_same_path(request.files.back().path, document.path);
+  const bool may_replace =
+      is_export ? request.subject == document.exported : is_same_path(request.files.back().path, document.path);
   for (const FileContent& file : request.files) {
     const std::string present = fingerprint_of_file(file.path);
     const auto is_present = [&present](const std::string* one) { return one != nullptr && *one == present; };
     const std::string* const known =
         may_replace ? known_fingerprint(is_export ? document.exports : document.files, file.path) : nullptr;
-    if (present.empty() || present == fingerprint_of_bytes(file.bytes) || is_present(known) ||
+    if (present.empty() || present == fingerprint_of_bytes(file.bytes) ||
         is_present(known_fingerprint(agreed, file.path)))
       continue;
+    if (is_present(known)) {
+      for (const Script& script :
+           dropped_scripts(values_in_text(bytes_of_file(file.path).value_or("")), values_in_text(file.bytes)))
+        objections.push_back(fmt::format("It will no longer have the Lua script {}.", script.name));
+      continue;
+    }
     objections.push_back(file_name_in(file.path) + (known != nullptr
                                                         ? " has changed on disk. Those changes will be lost."
                                                         : " already exists. Its content will be lost."));
@@ -112,6 +129,8 @@ std::vector<std::string> objections_to(const WriteRequest& request, const Docume
 }
 
 std::string carry_out(const WriteRequest& request, Document& document) {
+  if (request.version.is_null() && std::exchange(document.exported, request.subject) != request.subject)
+    document.exports.clear();
   for (const FileContent& file : request.files) {
     if (const std::string reason = replace_file(file.path, file.bytes); !reason.empty())
       return fmt::format("Cannot write {}: {}.", absolute_path(file.path), reason);
@@ -122,6 +141,7 @@ std::string carry_out(const WriteRequest& request, Document& document) {
   document.name = stem_of(document.path);
   document.saved = request.version;
   document.files = files_of_scenario(request.files.back(), document.files);
+  note_outside_files(values_in_text(request.files.back().bytes), document.path, document);
   return "";
 }
 

@@ -15,6 +15,7 @@ std::string line_of_draft(const Draft& draft) {
                        {"source", document.source},
                        {"text", document.text},
                        {"values", document.values},
+                       {"outside_files", document.outside_files},
                        {"saved", document.saved == draft.original ? Json() : document.saved},
                        {"file", document.source.empty() ? draft.file : document.source},
                        {"original", draft.original},
@@ -36,6 +37,10 @@ std::optional<Draft> read_draft(const std::string& line) {
     draft.document.text = text("text");
     draft.document.values = json.at("values");
     draft.document.saved = json.at("saved");
+    if (json.contains("outside_files"))
+      draft.document.outside_files = json["outside_files"];
+    else
+      note_outside_files(values_in_text(draft.document.text), draft.document.source, draft.document);
     draft.edits = text("edits");
     draft.file = text("file");
     draft.original = json.at("original");
@@ -46,12 +51,24 @@ std::optional<Draft> read_draft(const std::string& line) {
   }
 }
 
+bool have_same_edits(const std::string& one, const std::string& other) {
+  const auto edits_of = [](const std::string& line) {
+    const std::optional<Json> view = line.starts_with('{') ? std::nullopt : decode_link(line).view;
+    return view ? Json::array({view->at("scenario"), view->value("overrides", Json::array())}) : Json();
+  };
+  const Json edits = edits_of(one);
+  return !edits.is_null() && edits == edits_of(other);
+}
+
 DraftLabel label_of_draft(const std::string& line) {
   const Json json = line.starts_with('{') ? Json::parse(line, nullptr, false) : decode_link(line).view.value_or(Json());
   const auto text = [&json](const char* key, const char* otherwise) {
     return json.contains(key) && json[key].is_string() ? json[key].get<std::string>() : std::string(otherwise);
   };
-  return {text("name", "a scenario"), text("edits", ""), text("path", "")};
+  // A scenario that a link carries has no file to be named after.
+  const Json::json_pointer title("/scenario/title");
+  const bool has_title = json.contains(title) && json[title].is_string();
+  return {has_title ? json[title].get<std::string>() : text("name", "a scenario"), text("edits", ""), text("path", "")};
 }
 
 }  // namespace lockstep::viz

@@ -21,6 +21,9 @@ std::string line_of_draft(const Draft& draft);
 bool is_draft_line(const std::string& line);
 std::optional<Draft> read_draft(const std::string& line);
 
+/// Whether both are links with the same edits of the same scenario, whatever they show of it.
+bool have_same_edits(const std::string& one, const std::string& other);
+
 struct DraftLabel {
   std::string name, edits;
   std::string path;  ///< that Save would write; empty: none

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "sim/scenario/format/lua_file_name.hpp"
+#include "sim/scenario/format/outside_files.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/user_lock.hpp"
 #include "sim/scenario/format/write.hpp"
@@ -58,20 +59,6 @@ Json values_to_save(const Document& document, const ScenarioToSave& scenario, bo
   return with_authors_texts(values, document.values);
 }
 
-/// Only a scenario can be read, so each distribution is read as a step of one.
-void embed_measurements(Json& values, const std::string& file) {
-  if (!values.is_structured()) return;
-  if (std::none_of(values.begin(), values.end(), [](const Json& part) { return part.contains("file"); })) {
-    for (Json& part : values) embed_measurements(part, file);
-    return;
-  }
-  const Json::json_pointer steps("/clients/alice/does"), work("/clients/alice/does/0/work");
-  Json holder = new_scenario();
-  holder[steps] = Json::array();
-  holder[work] = values;
-  if (const Json read = editors_form(holder, file); read.contains(work)) values = read[work];
-}
-
 /// Names the Lua files again that reading has embedded. An edited script goes to its file if the source is replaced.
 void name_lua_files(Json& values, const Document& document, bool replaces_source, WriteRequest& request) {
   const Json written = values_in_text(document.text);
@@ -122,6 +109,20 @@ void list_expectations(const std::string& prefix, const Json& expect, std::vecto
 
 }  // namespace
 
+/// Only a scenario can be read, so each distribution is read as a step of one.
+void embed_measurements(Json& values, const std::string& file) {
+  if (!values.is_structured()) return;
+  if (std::none_of(values.begin(), values.end(), [](const Json& part) { return part.contains("file"); })) {
+    for (Json& part : values) embed_measurements(part, file);
+    return;
+  }
+  const Json::json_pointer steps("/clients/alice/does"), work("/clients/alice/does/0/work");
+  Json holder = new_scenario();
+  holder[steps] = Json::array();
+  holder[work] = values;
+  if (const Json read = editors_form(holder, file); read.contains(work)) values = read[work];
+}
+
 WriteRequest scenario_request(const Document& document, const ScenarioToSave& scenario) {
   WriteRequest request;
   const bool replaces_source = is_same_path(scenario.path, document.source);
@@ -137,6 +138,8 @@ WriteRequest scenario_request(const Document& document, const ScenarioToSave& sc
     if (editors_form(values, scenario.path).is_null()) return request;
   }
   if (is_beside_source && !scenario.stands_alone) name_lua_files(values, document, replaces_source, request);
+  if (const auto names = name_listed_files(values, document.outside_files, directory_of(scenario.path)); !names.empty())
+    request.note = fmt::format("it needs {}", names.front());
   const Json written = values_in_text(document.text);
   request.files.push_back(
       {scenario.path, values == written ? document.text : in_style_of(document.text, file_text(values))});

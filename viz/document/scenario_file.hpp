@@ -16,6 +16,9 @@ struct ScenarioToSave {
 /// It has no files if the scenario cannot be saved there; then its note says why. Its version is left to the caller.
 WriteRequest scenario_request(const Document& document, const ScenarioToSave& scenario);
 
+/// Puts the measurements that can be read beside `file` in the place of their files' names.
+void embed_measurements(Json& values, const std::string& file);
+
 /// The expectations of `before` that `after` lacks, such as "never lost_update". Both are in the editor's form.
 std::vector<std::string> dropped_expectations(const Json& before, const Json& after);
 

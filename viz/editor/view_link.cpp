@@ -2,10 +2,12 @@
 
 #include <filesystem>
 #include <fstream>
+#include <functional>
 
 #include "sim/input/plain_text.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
+#include "sim/scenario/format/user_lock.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/link/untrusted.hpp"
 #include "sim/teach/course/puzzle.hpp"
@@ -31,15 +33,19 @@ static std::string named_file_with_experiment(const Json& scenario) {
   return named_file(scenario);
 }
 
-EncodedLink link_of(const ViewFile& view, Json original, const std::string& file, const std::string& catalogue) {
+Json view_with_scenario(const ViewFile& view, Json original) {
   Json json = json_of(view);
-  std::error_code error;
   original.erase("answer");
-  if (std::filesystem::equivalent(story_named(stem_of(file), catalogue).value_or(""), file, error))
+  json["scenario"] = std::move(original);
+  return json;
+}
+
+Json view_for_link(const ViewFile& view, Json original, const std::string& file, const std::string& catalogue) {
+  Json json = view_with_scenario(view, std::move(original));
+  if (std::error_code error;
+      std::filesystem::equivalent(story_named(stem_of(file), catalogue).value_or(""), file, error))
     json["scenario"] = stem_of(file);
-  else
-    json["scenario"] = std::move(original);
-  return encode_link(json);
+  return json;
 }
 
 std::string link_in(const std::string& argument) {
@@ -53,48 +59,91 @@ std::string link_in(const std::string& argument) {
   return has_link(text) && text[text.find_first_not_of(" \t\n")] != '{' ? text : "";
 }
 
-/// `linked`: in the editor's form.
-static std::optional<Scenario> puzzle_with_scenario(const Json& linked, const std::string& folder) {
-  for (const std::string& file : scenarios_below(folder).files) {
-    if (!course::is_puzzle(read_values_of_file(file).json.value_or(Json()))) continue;
-    std::optional<Scenario> puzzle = read_scenario_file(file).scenario;
-    if (!puzzle) continue;
-    puzzle->answer.clear();
-    if (to_json(*puzzle) == linked) return puzzle;
+/// `carried`: in the editor's form.
+static std::optional<Scenario> file_with_scenario(const Json& carried, const std::vector<std::string>& files) {
+  for (const std::string& file : files) {
+    if (std::error_code error; !std::filesystem::is_regular_file(file, error)) continue;
+    std::optional<Scenario> scenario = read_scenario_file(file).scenario;
+    if (!scenario) continue;
+    Json written = to_json(*scenario);
+    written.erase("answer");
+    copy_experiment(experiment_file_at(file), written);
+    if (written == carried) return scenario;
   }
   return std::nullopt;
 }
 
-OpenedLink open_link(std::string_view text, const std::string& catalogue, const std::string& puzzles) {
-  const auto refused = [](std::string problem) { return OpenedLink{std::nullopt, "", std::move(problem)}; };
-  DecodedLink link = decode_link(text);
-  if (!link.view) return refused(link.problem);
-  Json& view = *link.view;
+/// Those that a draft or a run by hand may be of.
+static std::vector<std::string> puzzles_for(const Json& view, const std::string& folder) {
+  if (folder.empty() || !(view.contains("name") || view.contains("by_hand"))) return {};
+  std::vector<std::string> files = scenarios_below(folder).files;
+  std::erase_if(files, [](const std::string& file) {
+    return !course::is_puzzle(read_values_of_file(file).json.value_or(Json()));
+  });
+  return files;
+}
+
+static OpenedLink refused_view(std::string problem) { return {std::nullopt, "", std::move(problem)}; }
+
+/// `read`: the view's scenario; `filed`: that as it is written, if it has an experiment.
+/// `prepare` sees each edited version, and returns why it is refused.
+static OpenedLink open_edits(Json view, Scenario read, const Json& filed, const std::vector<std::string>& sources,
+                             const std::function<std::string(Json&)>& prepare) {
   const Json own = view["scenario"];
-  const std::optional<std::string> file =
-      own.is_string() ? story_named(own.get<std::string>(), catalogue) : std::nullopt;
-  if (own.is_string() && !file) return refused("the catalogue has no scenario " + quote(own.get<std::string>()));
-  if (const std::string named = named_file_with_experiment(own); !named.empty())
-    return refused(named + " names a file, which a link cannot have");
-  ReadResult read = file ? read_scenario_file(*file) : read_scenario_json(own, "link.json", "");
-  if (!read.scenario) return refused("the link's scenario: " + first_problem(read.problems));
-  const Json filed = file ? experiment_file_at(*file) : own.contains("experiment") ? own : Json();
-  Json written = to_json(*read.scenario);
+  Json written = to_json(read);
   copy_experiment(filed, written);
   for (const char* key : {"overrides", "before"}) {
     if (!view.contains(key)) continue;
-    const std::optional<Json> edited =
-        apply_edits(file || !filed.is_null() ? written : own, {{"overrides", view[key]}});
-    if (!edited) return refused("the link's edits do not fit its scenario");
-    if (const std::string named = named_file_with_experiment(*edited); !named.empty())
-      return refused(named + " names a file, which a link cannot have");
+    std::optional<Json> edited =
+        apply_edits(own.is_string() || !filed.is_null() ? written : own, {{"overrides", view[key]}});
+    if (!edited) return refused_view("the view's edits do not fit its scenario");
+    if (std::string problem = prepare(*edited); !problem.empty()) return refused_view(std::move(problem));
     view[key] = view_patch(&written, *edited);
   }
-  const bool may_be_puzzle = !file && !puzzles.empty() && (view.contains("name") || view.contains("by_hand"));
-  const std::optional<Scenario> puzzle = may_be_puzzle ? puzzle_with_scenario(written, puzzles) : std::nullopt;
-  if (puzzle) read.scenario = puzzle;
-  view["scenario"] = read.scenario->file;
-  return {std::move(read.scenario), compact_text(view), "", filed, file || puzzle};
+  std::optional<Scenario> source = file_with_scenario(written, sources);
+  const bool is_of_file = own.is_string() || source;
+  if (source) read = std::move(*source);
+  view["scenario"] = read.file;
+  return {std::move(read), compact_text(view), "", filed, is_of_file};
+}
+
+OpenedLink open_link(std::string_view text, const std::string& catalogue, const std::string& puzzles) {
+  const auto refuse_files = [](const Json& scenario) {
+    const std::string named = named_file_with_experiment(scenario);
+    return named.empty() ? "" : named + " names a file, which a link cannot have";
+  };
+  DecodedLink link = decode_link(text);
+  if (!link.view) return refused_view(link.problem);
+  const Json own = link.view->at("scenario");
+  const std::optional<std::string> file =
+      own.is_string() ? story_named(own.get<std::string>(), catalogue) : std::nullopt;
+  if (own.is_string() && !file) return refused_view("the catalogue has no scenario " + quote(own.get<std::string>()));
+  if (std::string problem = refuse_files(own); !problem.empty()) return refused_view(std::move(problem));
+  ReadResult read = file ? read_scenario_file(*file) : read_scenario_json(own, "link.json", "");
+  if (!read.scenario) return refused_view("the link's scenario: " + first_problem(read.problems));
+  const Json filed = file ? experiment_file_at(*file) : own.contains("experiment") ? own : Json();
+  return open_edits(*link.view, std::move(*read.scenario), filed, puzzles_for(*link.view, file ? "" : puzzles),
+                    refuse_files);
+}
+
+OpenedLink open_view_with_scenario(Json view, const std::string& view_file, const std::vector<std::string>& sources,
+                                   const std::string& puzzles) {
+  if (std::string problem = problem_of_view(view); !problem.empty()) return refused_view(std::move(problem));
+  const std::string folder = directory_of(view_file);
+  const auto embed_scripts = [&folder](Json& scenario) {
+    embed_lua_files(scenario, folder);
+    return std::string();
+  };
+  Json& own = view["scenario"];
+  embed_scripts(own);
+  // It has its source's name, but not its ending: whatever file has that name beside the view is another scenario.
+  const std::string source = view.value("source", Json()).is_string() ? view["source"].get<std::string>() : "untitled";
+  const std::string file = (std::filesystem::path(folder) / (stem_of(source) + ".view")).string();
+  ReadResult read = read_scenario_json(own, file, folder);
+  if (!read.scenario) return refused_view("its scenario: " + first_problem(read.problems));
+  std::vector<std::string> files = puzzles_for(view, puzzles);
+  files.insert(files.begin(), sources.begin(), sources.end());
+  return open_edits(view, std::move(*read.scenario), own.contains("experiment") ? own : Json(), files, embed_scripts);
 }
 
 }  // namespace lockstep::viz

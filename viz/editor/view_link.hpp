@@ -1,17 +1,21 @@
-// A view as a link, which stands for itself: it names a scenario of the catalogue, or carries its own.
+// A view that stands for itself. A view file carries its scenario, and so does a link unless it names one of the
+// catalogue.
 #pragma once
 
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/scenario/link/link.hpp"
 #include "viz/lab/view_file.hpp"
 
 namespace lockstep::viz {
 
-/// `original`: the scenario that the view's edits apply to, as read from `file`. Its answer is left out.
+/// `original`: the scenario that the view's edits apply to. Its answer is left out.
 /// Of a file with an experiment, it is the file as written, and the edits apply to its editor's form.
-EncodedLink link_of(const ViewFile& view, Json original, const std::string& file, const std::string& catalogue);
+Json view_with_scenario(const ViewFile& view, Json original);
+/// The same for encode_link(), with the name in place of a scenario of the catalogue.
+Json view_for_link(const ViewFile& view, Json original, const std::string& file, const std::string& catalogue);
 
 /// The argument if it is a link, or the text of the file that it names if that holds one; otherwise empty.
 std::string link_in(const std::string& argument);
@@ -26,5 +30,9 @@ struct OpenedLink {
 /// Opens no file but a scenario of the catalogue or of the folder `puzzles`. A link carries no goal and no fixes, so a
 /// draft or a run by hand is opened on the puzzle that has its scenario, if there is one.
 OpenedLink open_link(std::string_view text, const std::string& catalogue, const std::string& puzzles = "");
+/// A view file that carries its scenario. A file has more than that, such as an exercise's rules or a puzzle's fixes,
+/// so the first of `sources` that has this very scenario is opened in its place.
+OpenedLink open_view_with_scenario(Json view, const std::string& view_file, const std::vector<std::string>& sources,
+                                   const std::string& puzzles);
 
 }  // namespace lockstep::viz

@@ -100,6 +100,7 @@ void RunComparison::add_actions(ActionList& list) {
                            const std::uint64_t index = whole_number(argument).value_or(UINT64_MAX);
                            if (model.screen != Screen::runs || index >= shown_.runs.size()) return;
                            shown_.focus = static_cast<std::size_t>(index);
+                           tell(model);
                            if (shown_.runs[shown_.focus].recording->headline) show(model);
                          },
                      .argument_hint = "INDEX"});
@@ -120,6 +121,11 @@ void RunComparison::pump(Model& model) {
     } else {
       model.notice = made->problem;
     }
+    finish_awaited_view(model);
+  }
+  if (model.awaited_view && model.awaited_view->comparison && !model.awaited_view->comparison->point) {
+    show_awaited_pair(model);
+    finish_awaited_view(model);
   }
   if (model.screen != Screen::runs) return;
   if (shown_.runs.empty()) return model.go_to(Screen::run);  // they were runs of a scenario that is no longer open
@@ -130,6 +136,34 @@ void RunComparison::pump(Model& model) {
   }
   model.answer = shown_.title + '.';
   for (const ComparedRun& run : shown_.runs) model.answer += '\n' + run.label + ": " + run.recording->conclusion;
+}
+
+void RunComparison::show_awaited_pair(Model& model) {
+  const ViewFile::Comparison& wanted = *model.awaited_view->comparison;
+  if (!model.previous) return;
+  if (wanted.labels.size() != 2) return show_beside(model, ComparedRuns::Kind::previous);
+  shown_ = {.title = wanted.title,
+            .runs = {{wanted.labels.front()}, {.label = wanted.labels.back(), .recording = model.previous}}};
+  show(model);
+}
+
+void RunComparison::finish_awaited_view(Model& model) {
+  const std::optional<ViewFile> view = std::exchange(model.awaited_view, std::nullopt);
+  if (!view || !view->comparison || model.screen != Screen::runs) return;
+  apply_zoom(model, view->place);
+  if (view->comparison->open) open_run(model, std::to_string(*view->comparison->open));
+}
+
+void RunComparison::tell(Model& model) const {
+  using Kind = ComparedRuns::Kind;
+  model.compared_focus = shown_.focus;
+  model.compared_labels.clear();
+  for (const ComparedRun& run : shown_.runs) model.compared_labels.push_back(run.label);
+  model.comparison.emplace();
+  if (shown_.kind == Kind::real) model.comparison.reset();
+  if (shown_.kind == Kind::other) model.comparison = {.title = shown_.title, .labels = model.compared_labels};
+  if (shown_.kind == Kind::variants)
+    model.comparison = {.point = shown_.runs[shown_.focus].point, .run = shown_.replication, .measure = shown_.measure};
 }
 
 void RunComparison::order(ComparedRuns runs) {
@@ -144,6 +178,7 @@ void RunComparison::order(ComparedRuns runs) {
 void RunComparison::close(Model& model) {
   worker_.cancel();
   is_waiting_ = false;
+  model.awaited_view.reset();
   if (model.screen != Screen::runs) return;
   model.go_to(shown_.kind == ComparedRuns::Kind::variants ? Screen::experiment : Screen::run);
 }
@@ -165,6 +200,7 @@ void RunComparison::show(Model& model) {
   recordings.reserve(shown_.runs.size());
   for (const ComparedRun& run : shown_.runs) recordings.push_back(run.recording);
   model.compare(std::move(recordings));
+  tell(model);
   if (shown_.kind == Kind::variants) zoom_to_violation(model, *shown_.runs[shown_.focus].recording, shown_.checks);
   ++showings_;
 }
@@ -228,7 +264,12 @@ void RunComparison::open_run(Model& model, const std::string& argument) {
   const RecordingPtr run = shown_.runs[static_cast<std::size_t>(index)].recording;
   if (run == model.whole_run()) return model.go_to(Screen::run);
   if (!model.is_visiting) real_ = std::exchange(model.real, {});
+  std::optional<ViewFile> way;
+  if (model.has_address && lab_->has_scenario()) way = view_for_address(model, *lab_, lab_->branches().json());
+  if (way && way->comparison) way->comparison->open = index;
+  const Json address = way && way->comparison ? linked_view(model, *lab_, *way) : Json();
   lab_->visit(model, run);
+  if (!address.is_null()) model.indirect_address = {.view = address, .opening = model.openings};
   if (shown_.kind == ComparedRuns::Kind::variants && model.scale == Scale::linear)
     zoom_to_violation(model, *run, shown_.checks);
 }

@@ -13,6 +13,7 @@ struct ComparedRun {
   std::string label;
   Json scenario{};  ///< what is run, if there is no recording yet
   RecordingPtr recording{};
+  std::size_t point = 0;  ///< of the experiment
 };
 
 struct ComparedRuns {
@@ -24,6 +25,8 @@ struct ComparedRuns {
   std::size_t focus = 0;  ///< the run that was asked for
   CheckSet checks{};      ///< whose violation was asked for
   std::string problem{};
+  std::uint64_t replication = 0;  ///< of the experiment's points
+  std::string measure{};          ///< for which that was chosen
 };
 
 class RunComparison {
@@ -43,6 +46,9 @@ class RunComparison {
 
  private:
   void show(Model& model);
+  void show_awaited_pair(Model& model);
+  void finish_awaited_view(Model& model);
+  void tell(Model& model) const;
   void show_beside(Model& model, ComparedRuns::Kind kind);
   void order_beside(const std::string& title, const std::string& own_label, ComparedRun other);
   void with_algorithm(Model& model, const std::string& name);

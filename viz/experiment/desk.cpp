@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/sweep/engine/seeds.hpp"
+#include "sim/sweep/experiment/expectations.hpp"
 #include "viz/editor/experiment/randomness.hpp"
 #include "viz/editor/experiment/settings.hpp"
 #include "viz/editor/experiment/variants.hpp"
@@ -46,11 +47,44 @@ void ExperimentDesk::pump(Model& model) {
   }
   comparison_.pump(model);
   runner_.pump();
-  if (model.screen == Screen::experiment) refresh();
-  if (model.screen == Screen::run && !model.is_visiting && runner_.is_busy()) {
+  if (model.save_awaits_outcome && !std::exchange(proposal_, nullptr).is_null()) edited_ = nullptr;
+  if (model.screen == Screen::experiment || model.save_awaits_outcome) refresh();
+  if (model.screen == Screen::run && !model.is_visiting && !model.save_awaits_outcome && runner_.is_busy()) {
     runner_.stop();  // the editor needs the processors
     edited_ = nullptr;
   }
+  const bool is_proposed = model.screen != Screen::run && file_.contains("experiment") &&
+                           (!proposal_.is_null() || !has_experiment(lab_->branches().json()));
+  model.proposed_experiment = is_proposed ? file_["experiment"] : Json();
+  tell_outcome(model);
+  open_awaited_point(model);
+}
+
+void ExperimentDesk::tell_outcome(Model& model) {
+  if (runner_.is_busy() || !proposal_.is_null() || !lab_->has_scenario() || edited_ != lab_->branches().json()) return;
+  model.save_awaits_outcome = false;
+  if (std::exchange(judged_, runner_.results()) == runner_.results() && model.outcome.version == edited_) return;
+  model.outcome = {.version = edited_, .is_complete = runner_.is_complete()};
+  if (!runner_.is_complete()) return;
+  for (const experiment::Judged& judged : experiment::judge(runner_.results()->report))
+    if (judged.fails(false)) model.outcome.failed.push_back({judged.place, judged.text});
+}
+
+/// The runs of a point follow from the plan, so they do not wait for the results.
+void ExperimentDesk::open_awaited_point(Model& model) {
+  if (!model.awaited_view || !model.awaited_view->comparison || comparison_.is_busy()) return;
+  const ViewFile::Comparison wanted = *model.awaited_view->comparison;
+  const ResultsPtr& results = runner_.results();
+  if (!wanted.point || (model.screen == Screen::experiment && !results && runner_.is_busy())) return;
+  if (model.screen != Screen::experiment || !results || *wanted.point >= results->report.points.size() ||
+      wanted.run >= results->report.plan.runs) {
+    model.awaited_view.reset();
+    model.notice = "the experiment does not have the view's run";
+    return;
+  }
+  const std::optional<std::size_t> hit = hit_named(wanted.measure);
+  opened_ = {results, *wanted.point, hit ? experiment::measure_of_check(*hit) : experiment::Measure(), wanted.run};
+  order_runs();
 }
 
 void ExperimentDesk::refresh() {
@@ -141,6 +175,7 @@ void ExperimentDesk::open_point(Model& model, std::size_t point, const experimen
 
 void ExperimentDesk::open_next_run() {
   if (!opened_.results || comparison_.shown().kind != ComparedRuns::Kind::variants) return;
+  if (runner_.results() && runner_.results()->planned == opened_.results->planned) opened_.results = runner_.results();
   const SweepReport& report = opened_.results->report;
   const std::vector<std::uint64_t>& violating =
       report.figures[opened_.point].checks[opened_.measure.is_check ? opened_.measure.index : any_check].examples;
@@ -156,6 +191,8 @@ void ExperimentDesk::order_runs() {
                     .title = fmt::format("Run {} of {}, with seed {}", grouped(opened_.replication + 1),
                                          grouped(report.plan.runs), seed)};
   if (opened_.measure.is_check) runs.checks = analysis::checks_named(opened_.measure.name);
+  runs.replication = opened_.replication;
+  runs.measure = opened_.measure.name;
   for (const std::size_t point : points_beside(report.points, opened_.point)) {
     if (point == opened_.point) runs.focus = runs.runs.size();
     std::string name = experiment::point_name(report, point);
@@ -163,7 +200,7 @@ void ExperimentDesk::order_runs() {
     Json scenario = values_of_point(report.plan, report.points[point]);
     scenario["seed"] = seed;
     scenario["title"] = fmt::format("{}: run {}", name, opened_.replication + 1);
-    runs.runs.push_back({name, std::move(scenario)});
+    runs.runs.push_back({.label = name, .scenario = std::move(scenario), .point = point});
   }
   comparison_.order(std::move(runs));
 }

@@ -49,6 +49,8 @@ class ExperimentDesk {
  private:
   void refresh();
   void order_runs();
+  void open_awaited_point(Model& model);
+  void tell_outcome(Model& model);
 
   LabDeskPtr lab_;
   RunComparison comparison_;
@@ -62,6 +64,7 @@ class ExperimentDesk {
     experiment::Measure measure{};
     std::uint64_t replication = 0;
   } opened_;
+  ResultsPtr judged_;  // by tell_outcome()
   ExperimentRunner runner_;
 };
 

@@ -82,6 +82,10 @@ class ExperimentPanel final : public Panel {
       desk_.adopt_proposal();
     if (action == "export.svg") {
       save_chart(model, argument, ".svg", chart::slide_svg);
+    } else if (action == "figure.png") {
+      save_chart(model, argument, ".png", slide_png);
+    } else if (action == "page.save" || action == "puzzle.save") {
+      model.notice = "not saved: that needs a run; click one in a chart, or go to the scenario";
     } else if (action == "text.copy") {
       ImGui::SetClipboardText(model.answer.c_str());
       model.notice = "copied the answer";

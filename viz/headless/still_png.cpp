@@ -1,5 +1,6 @@
 #include "viz/headless/still_png.hpp"
 
+#include "sim/report/picture/sheet_svg.hpp"
 #include "sim/report/picture/still.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "viz/headless/null_platform.hpp"
@@ -21,12 +22,23 @@ float scale_for(Occasion occasion) {
   return 1;
 }
 
-std::string png_in_own_context(const Recording& recording, const StillOptions& options) {
-  const Format format = format_for(options.occasion, scale_for(options.occasion));
+Still stack_of(const std::vector<FigurePart>& parts, const Format& format, const FontMetrics& metrics) {
+  Still all{{}, FontMetrics(metrics), format.width, 0};
+  for (const FigurePart& part : parts) {
+    const Still one = draw_still(part.recording, part.options, format, metrics);
+    all.sheet.add(one.sheet, {0, all.height});
+    all.height += one.height;
+  }
+  return all;
+}
+
+std::string png_in_own_context(const std::vector<FigurePart>& parts) {
+  const Occasion occasion = parts.front().options.occasion;
+  const Format format = format_for(occasion, scale_for(occasion));
   NullPlatform platform(64, 64, format.metrics(), find_fonts());
-  platform.fonts().drawable(compact_text(to_json(recording.scenario)));
+  for (const FigurePart& part : parts) platform.fonts().drawable(part.options.title + compact_text(to_json(part.recording.scenario)));
   platform.frame(1, [] {});  // loads those glyphs
-  const Still still = draw_still(recording, options, format, LoadedFontMetrics(platform.fonts()));
+  const Still still = stack_of(parts, format, LoadedFontMetrics(platform.fonts()));
   platform.resize(static_cast<int>(still.width), static_cast<int>(still.height));
   platform.frame(1, [&] { draw_sheet(still.sheet, *ImGui::GetBackgroundDrawList(), {0, 0}, platform.fonts()); });
   return png_of(platform.picture(Colour(0xFFFFFF)));
@@ -34,15 +46,22 @@ std::string png_in_own_context(const Recording& recording, const StillOptions& o
 
 }  // namespace
 
-std::string figure_png(const Recording& recording, const StillOptions& options) {
+std::string figure_svg(const std::vector<FigurePart>& parts) {
+  const Format format = format_for(parts.front().options.occasion);
+  const Still still = stack_of(parts, format, format.metrics());
+  return picture::svg_of(still.sheet, still.width, still.height, still.metrics);
+}
+
+std::string figure_png(const std::vector<FigurePart>& parts) {
   ImGuiContext* const window = ImGui::GetCurrentContext();
-  std::string png = png_in_own_context(recording, options);
+  std::string png = png_in_own_context(parts);
   ImGui::SetCurrentContext(window);
   return png;
 }
 
 std::string still_png(const Scenario& scenario, const Run& run, Occasion occasion) {
-  return figure_png(Recording(scenario, run), {.occasion = occasion});
+  const Recording recording(scenario, run);
+  return figure_png({FigurePart{recording, {.occasion = occasion}}});
 }
 
 }  // namespace lockstep::viz

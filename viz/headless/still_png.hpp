@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "sim/report/picture/occasion.hpp"
 #include "sim/report/picture/still.hpp"
@@ -11,7 +12,13 @@ namespace lockstep::viz {
 
 /// The same picture as the SVG, as a PNG file.
 std::string still_png(const Scenario& scenario, const Run& run, picture::Occasion occasion);
-/// Also between two frames of a window.
-std::string figure_png(const picture::Recording& recording, const picture::StillOptions& options);
+
+struct FigurePart {
+  const picture::Recording& recording;
+  picture::StillOptions options;
+};
+/// One below the other. Also between two frames of a window. Needs: there is one, and all have its occasion.
+std::string figure_png(const std::vector<FigurePart>& parts);
+std::string figure_svg(const std::vector<FigurePart>& parts);
 
 }  // namespace lockstep::viz

@@ -32,6 +32,25 @@ ViewFile::Position place_of(const Json& json) {
   return place;
 }
 
+Json json_of(const ViewFile::Comparison& comparison) {
+  Json json = Json::object();
+  if (comparison.point) json = {{"point", *comparison.point}, {"run", comparison.run}, {"measure", comparison.measure}};
+  if (!comparison.title.empty()) json.update({{"title", comparison.title}, {"labels", comparison.labels}});
+  if (comparison.open) json["open"] = *comparison.open;
+  return json;
+}
+
+ViewFile::Comparison comparison_of(const Json& json) {
+  ViewFile::Comparison comparison;
+  if (json.contains("point")) get(json, "point", comparison.point.emplace());
+  get(json, "run", comparison.run);
+  get(json, "measure", comparison.measure);
+  get(json, "title", comparison.title);
+  get(json, "labels", comparison.labels);
+  if (json.contains("open")) get(json, "open", comparison.open.emplace());
+  return comparison;
+}
+
 }  // namespace
 
 Json json_of(const ViewFile& view) {
@@ -54,6 +73,9 @@ Json json_of(const ViewFile& view) {
   if (view.is_presented) json["present"] = true;
   if (view.is_by_hand) json["by_hand"] = true;
   if (view.chart) json["chart"] = *view.chart;
+  if (view.comparison) json["compare"] = json_of(*view.comparison);
+  if (view.is_editing) json["editor"] = true;
+  if (view.fix > 0) json["fix"] = view.fix;
   if (view.scroll > 0) json["scroll"] = view.scroll;
   if (view.range) json["range"] = *view.range;
   for (std::size_t i = 0; i < view.bookmarks.size(); ++i)
@@ -69,13 +91,16 @@ ReadView read_view(std::string_view text) {
     return {std::nullopt, "expected a view file, which begins with {\"lockstep_view\": 1"};
   if (json["lockstep_view"] != 1)
     return {std::nullopt, "a view file of version " + json["lockstep_view"].dump() + ", and this program reads 1"};
-  for (const char* key : {"place", "bookmarks"})
+  for (const char* key : {"place", "bookmarks", "compare"})
     if (json.contains(key) && !json[key].is_object())
       return {std::nullopt, std::string("the view file cannot be read: ") + key + " must be an object"};
   // A value of the wrong type is the only thing that can go wrong below.
   try {
     ViewFile view;
-    get(json, "scenario", view.scenario);
+    if (json.value("scenario", Json()).is_object())
+      view.scenario = json.value("source", "untitled");
+    else
+      get(json, "scenario", view.scenario);
     get(json, "overrides", view.overrides);
     if (const auto before = json.find("before"); before != json.end()) view.before = *before;
     get(json, "digest", view.digest);
@@ -94,6 +119,9 @@ ReadView read_view(std::string_view text) {
     get(json, "present", view.is_presented);
     get(json, "by_hand", view.is_by_hand);
     if (json.contains("chart")) get(json, "chart", view.chart.emplace());
+    if (json.contains("compare")) view.comparison = comparison_of(json["compare"]);
+    get(json, "editor", view.is_editing);
+    get(json, "fix", view.fix);
     get(json, "scroll", view.scroll);
     if (const auto range = json.find("range"); range != json.end())
       view.range = range->get<std::pair<std::int64_t, std::int64_t>>();

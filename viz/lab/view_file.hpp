@@ -1,7 +1,7 @@
-// A view file: what was being looked at, in under 2 KB, so that somebody else sees the same.
+// A view file: what was being looked at, so that somebody else sees the same.
 //
-// It names the scenario file, says what was changed in it (as a JSON Patch, RFC 6902, of the scenario as it is
-// written), and where the reader was. Opening it runs the same run and stands at the same place.
+// It carries the scenario (viz/editor/view_link.hpp), says what was changed in it (as a JSON Patch, RFC 6902), and where
+// the reader was. Opening it runs the same run and stands at the same place. Up to Lockstep 0.8, it only named a file.
 #pragma once
 
 #include <array>
@@ -9,6 +9,7 @@
 #include <string>
 #include <string_view>
 #include <utility>
+#include <vector>
 
 #include "sim/input/json_text.hpp"
 #include "sim/scenario/format/scenario.hpp"
@@ -21,6 +22,16 @@ struct ViewFile {
     double begin = 0, end = 0;     ///< of the time axis, ns; equal: all of it
     std::string scale = "linear";  ///< as the viewer names it
     friend bool operator==(const Position&, const Position&) = default;
+  };
+  /// Several runs on one time axis: those of a point of the experiment, or else this run and `before`.
+  struct Comparison {
+    std::optional<std::size_t> point{};
+    std::uint64_t run = 0;              ///< of that point, from 0
+    std::string measure{};              ///< the check or metric for which it was chosen
+    std::string title{};                ///< of two runs; empty: they are after and before the last edit
+    std::vector<std::string> labels{};  ///< of those two
+    std::optional<std::size_t> open{};  ///< this one of the runs is shown alone
+    friend bool operator==(const Comparison&, const Comparison&) = default;
   };
   std::string scenario;            ///< the file's name
   Json overrides = Json::array();  ///< a JSON Patch
@@ -41,6 +52,9 @@ struct ViewFile {
   bool is_presented = false;
   bool is_by_hand = false;
   std::optional<std::string> chart;  ///< the experiment is shown, with this check or metric; empty: with those of its file
+  std::optional<Comparison> comparison;
+  bool is_editing = false;
+  std::size_t fix = 0;  ///< of a puzzle that the edits solve: the one that is tried, from 1
 
   friend bool operator==(const ViewFile&, const ViewFile&) = default;
 };

@@ -2,19 +2,42 @@
 // the drafts and the recent files, and a bar on the timeline offers the newest draft.
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <map>
+#include <tuple>
 #include <utility>
 
 #include "sim/platform/files.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/document/draft.hpp"
+#include "viz/document/scripts.hpp"
+#include "viz/editor/lock_edits.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/column.hpp"
 #include "viz/shell/controls.hpp"
 
 namespace lockstep::viz {
 namespace {
+
+/// The versions on the way to the current one in which the user's own script was replaced by another lock, by its text.
+std::map<std::string, std::size_t> versions_with_replaced_scripts(const Branches& branches, const Json& saved) {
+  std::map<std::string, std::size_t> versions;
+  const std::vector<Branch>& all = branches.nodes();
+  for (std::size_t at = branches.current(); at != 0; at = all[at].parent) {
+    const std::size_t parent = all[at].parent;
+    for (const Script& script : dropped_scripts(all[parent].json, all[at].json)) versions.emplace(script.text, parent);
+    // A later version has taken it up again.
+    for (std::size_t later = branches.current(); later != parent && !versions.empty(); later = all[later].parent)
+      for (const Script& script : scripts_in(all[later].json))
+        if (const auto found = versions.find(script.text); found != versions.end() && found->second == parent)
+          versions.erase(found);
+  }
+  const Json starter = {{"lua", starter_lua_lock().text}};
+  for (const Json* const elsewhere : {&branches.root(), &saved, &starter})
+    for (const Script& script : scripts_in(*elsewhere)) versions.erase(script.text);
+  return versions;
+}
 
 class DraftPanel final : public Panel {
  public:
@@ -53,11 +76,22 @@ class DraftPanel final : public Panel {
       model.shows_recent_work = false;
     if (labels_.size() > 2 * model.earlier_drafts.size()) labels_.clear();
     if (!lab_->has_scenario() || !model.has_run()) return;
+    if (model.is_applying_view && !model.draft.empty()) return;  // the draft is being restored
+    keep_replaced_scripts(model);
+    const bool is_fix = model.tried_fix == lab_->branches().current();
+    // The address has the solution and the site its mark, so a solved puzzle is no unsaved work.
+    if (!std::exchange(was_solved_, model.is_puzzle_solved) && model.is_puzzle_solved && model.has_address &&
+        !model.draft.empty()) {
+      model.document.saved = is_fix ? drafted_ : lab_->branches().json();
+      model.draft.clear();
+    }
     // The work in a puzzle is its solution, from which every fix can be tried again.
-    if (model.tried_fix == lab_->branches().current()) return;
+    if (is_fix) return;
     // By hand, the cursor tells how far the user has played.
-    const std::pair at(model.screen, model.is_scheduling() ? model.cursor.at : TrueTime::max());
-    if (!lab_->has_unsaved_edits(model)) {
+    const std::tuple at(model.screen, model.is_scheduling() ? model.cursor.at : TrueTime::max(),
+                        lab_->problems().empty());
+    const bool may_be_unsaved = model.document.is_download && lab_->branches().current() != 0;
+    if (!lab_->has_unsaved_edits(model) && !may_be_unsaved) {
       model.draft.clear();
     } else if (model.draft.empty() || lab_->branches().json() != drafted_ || at != drafted_at_ ||
                model.document.files != drafted_files_) {
@@ -82,6 +116,24 @@ class DraftPanel final : public Panel {
   }
 
  private:
+  /// Each is an earlier draft until it is in the editor again: only Undo has it otherwise, and Undo ends with the
+  /// window.
+  void keep_replaced_scripts(Model& model) {
+    if (std::exchange(openings_, model.openings) != model.openings) script_drafts_.clear();
+    if (searched_.first == lab_->branches().json() && searched_.second == model.document.saved) return;
+    searched_ = {lab_->branches().json(), model.document.saved};
+    const auto replaced = versions_with_replaced_scripts(lab_->branches(), model.document.saved);
+    std::erase_if(script_drafts_, [&](const auto& one) {
+      if (!replaced.contains(one.first)) std::erase(model.earlier_drafts, one.second);
+      return !replaced.contains(one.first);
+    });
+    for (const auto& [text, version] : replaced) {
+      if (script_drafts_.contains(text)) continue;
+      model.keep_draft(script_drafts_[text] = draft_of_version(model, *lab_, lab_->branches().nodes()[version].json));
+      model.notice += std::string(model.notice.empty() ? "" : "; ") + "your script is a draft under Recent work";
+    }
+  }
+
   /// The newest is number 1, and the default. Empty: there is none.
   static std::string numbered(const Model& model, const std::string& number) {
     const std::deque<std::string>& drafts = model.earlier_drafts;
@@ -211,7 +263,11 @@ class DraftPanel final : public Panel {
 
   LabDeskPtr lab_;
   Json drafted_;
-  std::pair<Screen, TrueTime> drafted_at_;
+  std::tuple<Screen, TrueTime, bool> drafted_at_;
+  std::uint64_t openings_ = 0;
+  std::pair<Json, Json> searched_;
+  std::map<std::string, std::string> script_drafts_;  // by the script's text
+  bool was_solved_ = false;
   Fingerprints drafted_files_;
   std::map<std::string, DraftLabel> labels_;
   bool is_closed_ = false, is_double_click_ = false;

@@ -3,6 +3,8 @@
 #include <sstream>
 
 #include "algorithms/registry.hpp"
+#include "sim/scenario/format/outside_files.hpp"
+#include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "viz/editor/fault_edits.hpp"
 #include "viz/editor/fencing_edits.hpp"
@@ -95,23 +97,29 @@ Edit toggle_setting(Json scenario, const std::string& pointer) {
 }
 
 void save_puzzle(Model& model, const LabDesk& lab, const std::string& file) {
-  const Recording* const shown = lab.has_scenario() ? lab.current_run() : nullptr;
-  const Edit puzzle = shown == nullptr || is_cut_short(*shown)
-                          ? refused_edit("it needs a scenario that has run to its end")
-                          : puzzle_from(*shown, lab.branches().json().value("title", document_name(model)));
+  const Recording* const shown = model.screen == Screen::runs ? &model.shown_run() : lab.current_run();
+  Edit puzzle = !lab.has_scenario() || shown == nullptr || is_cut_short(*shown)
+                    ? refused_edit("it needs a scenario that has run to its end")
+                    : puzzle_from(*shown, lab.branches().json().value("title", document_name(model)));
   if (!puzzle.scenario) {
     model.notice = "no puzzle: " + puzzle.note;
     model.failed_write = {"Cannot make a puzzle: " + puzzle.note + '.', false};
     return;
   }
-  model.export_file(export_path(model, file, "-puzzle.json"), file_text(*puzzle.scenario));
+  const std::string path = export_path(model, file, "-puzzle.json");
+  for (const std::string& name : name_listed_files(*puzzle.scenario, model.document.outside_files, directory_of(path)))
+    puzzle.note += "; it needs " + name;
+  model.export_file(path, file_text(*puzzle.scenario));
   model.wishes.back().request.note = puzzle.note;
 }
 
 void begin_new_scenario(Model& model, LabDesk& lab, const std::string& argument) {
   if (model.has_unsaved_edits && argument != "discard") return model.open_palette("scenario.new");
-  if (lab.has_scenario()) model.document.saved = lab.branches().json();  // so that no draft asks about them again
-  model.draft.clear();
+  if (model.has_unsaved_edits) {
+    model.document.saved = lab.branches().json();  // so that no draft asks about them again
+    model.document.is_download = false;
+    model.draft.clear();
+  }
   model.open_new_scenario();
 }
 

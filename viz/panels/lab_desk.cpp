@@ -106,17 +106,16 @@ void LabDesk::pump(Model& model) {
       model.replace(std::move(ran->recording), continues_drag);
       refresh(model);
       if (branches_.nodes()[shown_branch_].label == counterexample_label) model.show_failure();
-      if (pending_version_)
-        show_version(*std::exchange(pending_version_, std::nullopt));
-      else if (pending_view_)
-        apply_view(model, *std::exchange(pending_view_, std::nullopt));
     } else {
       problems_ = std::move(ran->problems);
-      pending_view_.reset();
-      pending_version_.reset();
     }
+    if (pending_version_)
+      show_version(*std::exchange(pending_version_, std::nullopt));
+    else if (pending_view_)
+      apply_view(model, *std::exchange(pending_view_, std::nullopt));
   }
-  if (pending_save_ && !runner_.is_pending()) save_scenario(model, *this, *std::exchange(pending_save_, std::nullopt));
+  model.is_applying_view = pending_view_.has_value();
+  if (pending_save_ && !runner_.is_pending() && !model.save_awaits_outcome) save_scenario(model, *this, *std::exchange(pending_save_, std::nullopt));
   if (auto found = seeds_.take()) {
     search_ = *found;
     if (found->found) set_seed(*found->found);
@@ -397,6 +396,7 @@ void LabDesk::visit(Model& model, RecordingPtr run) {
     set_aside_ = SetAside{shown_, branches_, shown_branch_, filed_, model.document, model.shown_path, model.draft, baseline_};
   model.is_editing = false;
   model.show(std::move(run));
+  model.document.outside_files = set_aside_->document.outside_files;
   model.shown_path = new_scenario_path;
   model.is_visiting = true;
   begin(model);
@@ -474,6 +474,7 @@ void LabDesk::open_view(Model& model, const std::string& text) {
     model.notice = "the view's edits no longer apply to the scenario; see docs/upgrading.md";
     return;
   }
+  if (std::exchange(model.document.is_of_link, false)) model.document.saved = *edited;
   if (!read.view->before && *edited == branches_.json() && !is_running()) return apply_view(model, *read.view);
   pending_view_ = read.view;
   if (*before == branches_.json() || !read.view->before) return show_version(*edited);

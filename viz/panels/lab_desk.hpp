@@ -90,6 +90,8 @@ class LabDesk {
   void choose_lock(Model& model, const std::string& name);
   /// False: no run is under way. Else it saves once that has finished, since the expectations come from it.
   bool save_after_run(const std::string& file);
+  /// Saves once Model::save_awaits_outcome is false. Nothing: it does not save.
+  void save_later(std::optional<std::string> file) { pending_save_ = std::move(file); }
   /// Shows the grade's counterexample if it has one. Else searches, unless the exercise's fault model has been searched.
   void find_failure();
   void explain_failure();

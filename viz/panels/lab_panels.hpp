@@ -22,6 +22,7 @@ std::unique_ptr<Panel> make_editor_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_lua_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_partition_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_draft_panel(LabDeskPtr lab);
+std::unique_ptr<Panel> make_address_panel(LabDeskPtr lab);
 /// In viz/experiment.
 std::unique_ptr<Panel> make_experiment_panel(LabDeskPtr lab);
 /// In viz/schedule.
@@ -39,11 +40,19 @@ void save_scenario(Model& model, LabDesk& lab, const std::string& file);
 void save_view(Model& model, const LabDesk& lab, const std::string& file);
 void save_page(Model& model, const std::string& file);
 /// See viz/document/draft.hpp. Needs: a scenario is open.
-std::string draft_of(Model& model, const LabDesk& lab);
+std::string draft_of(const Model& model, const LabDesk& lab);
+/// The same of another version, wherever the reader is.
+std::string draft_of_version(const Model& model, const LabDesk& lab, const Json& version);
+/// The screen, without what is only the reader's taste. Needs: a scenario is open.
+ViewFile view_for_address(const Model& model, const LabDesk& lab, const Json& version);
+/// For encode_link().
+Json linked_view(const Model& model, const LabDesk& lab, const ViewFile& view);
 /// To the clipboard, and to the file if one is named.
 void copy_link(Model& model, const LabDesk& lab, const std::string& file);
 
 /// The model stands where the view file says.
 void apply_view(Model& model, const ViewFile& view);
+/// Of that, only the scale and the times that are shown.
+void apply_zoom(Model& model, const ViewFile::Position& place);
 
 }  // namespace lockstep::viz

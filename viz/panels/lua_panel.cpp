@@ -21,7 +21,7 @@ class LuaPanel final : public Panel {
   void add_actions(ActionList& list) override {
     list.add({.name = "lua.edit", .title = "Edit the Lua lock, or start one", .run = [this](Model& model, const auto&) {
                 is_open_ = true;
-                if (!has_script_) use(model, starter_lua_lock(), "");
+                if (!has_script_) use(model, last_script(), "");
               }});
     list.add(
         {.name = "lua.new", .title = "Test a Lua lock in a new scenario", .run = [this](Model& model, const auto&) {
@@ -80,6 +80,16 @@ class LuaPanel final : public Panel {
   }
 
  private:
+  /// The one that another lock has replaced, or else the starter.
+  LuaLock last_script() const {
+    const Branches& branches = lab_->branches();
+    for (std::size_t at = branches.current(); at != 0;) {
+      at = branches.nodes()[at].parent;
+      if (const std::optional<LuaLock> lock = lua_lock_of(branches.nodes()[at].json)) return *lock;
+    }
+    return starter_lua_lock();
+  }
+
   void use(Model& model, const LuaLock& lock, const std::string& gesture) {
     lab_->apply(
         model, [&](const Json& scenario) { return with_lua_lock(scenario, lock); }, gesture);

@@ -4,6 +4,7 @@
 
 #include "sim/scenario/format/lua_file_name.hpp"
 #include "sim/scenario/format/reader.hpp"
+#include "sim/teach/course/puzzle.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/document/scenario_file.hpp"
 #include "viz/editor/experiment/file_form.hpp"
@@ -17,9 +18,36 @@
 namespace lockstep::viz {
 namespace {
 
+/// In the puzzle's own file, they would solve it for every student.
+bool has_moves_of_puzzle(const Model& model, const LabDesk& lab) {
+  return course::is_puzzle(model.document.values) &&
+         lab.branches().json().value("faults", Json()) != lab.branches().root().value("faults", Json());
+}
+
+/// An exercise asks to remove the violations of its run, or to cause one.
+bool may_solve_exercise(const Model& model, const LabDesk& lab) {
+  const Json& values = model.document.values;
+  const Recording* const run = lab.current_run();
+  return (values.contains("answer") || values.contains("goal")) && run != nullptr &&
+         run->run.violations.empty() != (lab.branches().nodes().front().violations == 0);
+}
+
+/// Whether the edits may have made an expectation of the experiment false.
+bool needs_outcome(const LabDesk& lab) {
+  const Json &original = lab.branches().root(), &edited = lab.branches().json();
+  return edited.contains("experiment") && has_expectations(edited["experiment"]) &&
+         (changes_between(original, edited) > 0 || edited["experiment"] != original.value("experiment", Json()));
+}
+
+std::vector<ExperimentOutcome::Failed> false_expectations(const Model& model, const LabDesk& lab) {
+  if (!needs_outcome(lab) || model.outcome.version != lab.branches().json()) return {};
+  return model.outcome.failed;
+}
+
 std::string default_save_path(const Model& model, const LabDesk& lab) {
   const std::string& path = model.document.path;
-  if (!path.empty() && !is_lua_file_name(path)) return path;
+  const bool is_puzzle = is_same_path(path, model.document.source) && has_moves_of_puzzle(model, lab);
+  if (!path.empty() && !is_lua_file_name(path) && !is_puzzle) return path;
   if (model.experiment_file.is_null() && lab.branches().json().contains("experiment"))
     return document_name(model) + "-experiment.json";
   return document_name(model) + (model.shown_path == new_scenario_path ? ".json" : "-edited.json");
@@ -31,18 +59,27 @@ RenewedScenario version_to_save(const Model& model, const LabDesk& lab, bool is_
   const Json &original = lab.branches().root(), &edited = lab.branches().json();
   // The texts of a run that was taken from an experiment describe that run alone.
   RenewedScenario saved{model.shown_path == new_scenario_path ? without_old_text(original, edited) : edited};
-  const bool has_expectations = model.document.values.contains("expect"), is_experiment = edited.contains("experiment");
-  if (is_experiment ? has_expectations && changes_between(original, edited) > 0 &&
-                          (is_in_place || !model.experiment_file.is_null())
-                    : edited != original && (has_expectations || !is_in_place)) {
+  const bool has_expect = model.document.values.contains("expect"), is_experiment = edited.contains("experiment");
+  if (is_experiment
+          ? has_expect && changes_between(original, edited) > 0 && (is_in_place || !model.experiment_file.is_null())
+          : edited != original && (has_expect || !is_in_place)) {
     const Recording* run = lab.current_run();
     saved = with_renewed_expectations(saved.json, (run != nullptr ? *run : *model.recording).scenario,
                                       run != nullptr && !is_cut_short(*run) ? &run->run : nullptr);
   }
-  if (!is_experiment || model.screen != Screen::experiment) return saved;
-  add_missing_expectations(saved.json["experiment"], model.observed_expectations);
-  if (saved.note.empty() && saved.json["experiment"] != edited["experiment"])
-    saved.note = "it expects what the charts show";
+  if (!is_experiment) return saved;
+  const auto note = [&saved](const std::string& words) { saved.note += (saved.note.empty() ? "" : "; ") + words; };
+  std::vector<std::string> pointers;
+  for (const ExperimentOutcome::Failed& failed : false_expectations(model, lab)) {
+    pointers.push_back(failed.pointer);
+    note("dropped " + failed.text);
+  }
+  remove_expectations(saved.json, pointers);
+  if (needs_outcome(lab) && !(model.outcome.version == edited && model.outcome.is_complete))
+    note("the experiment's expectations were not checked, since its runs have not finished");
+  if (model.screen == Screen::experiment)
+    add_missing_expectations(saved.json["experiment"], model.observed_expectations);
+  if (saved.note.empty() && saved.json["experiment"] != edited["experiment"]) note("it expects what the charts show");
   return saved;
 }
 
@@ -55,17 +92,24 @@ WriteRequest request_for_scenario(const Model& model, const LabDesk& lab, const 
   if (request.files.empty()) return request;
   request.version = lab.branches().json();
   request.note = saved.note + (saved.note.empty() || request.note.empty() ? "" : "; ") + request.note;
+  if (!is_in_place) return request;
+  if (has_moves_of_puzzle(model, lab) || may_solve_exercise(model, lab))
+    request.warnings.emplace_back("It sets a task, and whoever gets it will start from your solution.");
   // An expectation follows a process that is renamed, which does not drop it.
   const Json& edited = lab.branches().json();
   const bool has_all = dropped_expectations(original, edited).size() == dropped_expectations(edited, original).size();
   const Json& own = has_all ? edited : original;
-  if (const std::vector<std::string> dropped = dropped_expectations(own, saved.json); is_in_place && !dropped.empty()) {
-    request.warnings.push_back(
-        fmt::format("These expectations no longer hold, and will be dropped: {}.", fmt::join(dropped, ", ")));
-    scenario.edited["expect"] = own["expect"];
-    if (!editors_form(scenario.edited, lab.file()).is_null())  // they may name a client that is gone
-      request.with_old_expectations = scenario_request(model.document, scenario).files.back().bytes;
+  std::vector<std::string> dropped = dropped_expectations(own, saved.json);
+  if (!dropped.empty()) scenario.edited["expect"] = own["expect"];
+  for (const ExperimentOutcome::Failed& failed : false_expectations(model, lab)) {
+    dropped.push_back(failed.text);
+    scenario.edited["experiment"] = edited["experiment"];
   }
+  if (dropped.empty()) return request;
+  request.warnings.push_back(
+      fmt::format("These expectations no longer hold, and will be dropped: {}.", fmt::join(dropped, ", ")));
+  if (!editors_form(scenario.edited, lab.file()).is_null())  // they may name a client that is gone
+    request.with_old_expectations = scenario_request(model.document, scenario).files.back().bytes;
   return request;
 }
 
@@ -120,6 +164,14 @@ void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
     const std::string path = file.empty() ? default_save_path(model, lab) : file;
     if (file.empty() && path != document.path && (model.edits_in_place() || model.shown_path == new_scenario_path))
       return ask_where_to_save(model, path);
+    // A second Save does not wait.
+    model.save_awaits_outcome = !model.save_awaits_outcome && !model.is_scripted && needs_outcome(lab) &&
+                                model.outcome.version != lab.branches().json();
+    lab.save_later(model.save_awaits_outcome ? std::optional(file) : std::nullopt);
+    if (model.save_awaits_outcome) {
+      model.notice = "saving when the experiment's runs have checked its expectations; Save again does not wait";
+      return;
+    }
     request = request_for_scenario(model, lab, path);
     if (request->files.empty()) return refuse(request->note);
   }

@@ -1,9 +1,10 @@
 // What the lab saves besides its scenario: the view, a draft, a link, a page. Text only; whoever may touch files writes it.
-#include "sim/input/plain_text.hpp"
+#include "sim/scenario/format/outside_files.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/document/draft.hpp"
+#include "viz/document/scenario_file.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/saved_forms.hpp"
 #include "viz/lab/view_file.hpp"
@@ -38,28 +39,50 @@ const Json& linked_scenario(const Model& model, const LabDesk& lab) {
   return model.experiment_file.is_null() ? lab.branches().root() : model.experiment_file;
 }
 
+/// The run that a view needs besides its own: the one on the screen if the version is invalid, the other one of a
+/// comparison, or the previous one. Null: there is none.
+const Recording* other_run(const Model& model, const LabDesk& lab) {
+  if (lab.branches().json().contains("experiment")) return nullptr;
+  if (!lab.problems().empty()) return model.whole_run().get();
+  const bool compares_two = model.screen == Screen::runs && model.comparison && !model.comparison->point;
+  return (compares_two ? model.compared.back() : model.previous).get();
+}
+
+bool is_open(Model& model, const LabDesk& lab) {
+  if (lab.has_scenario() && model.has_run()) return true;
+  model.notice = "nothing is open";
+  return false;
+}
+
+/// From the folder of the view file, if it is in or below that. No path tells anything else about the user's folders.
+std::string source_for_view(const Model& model, const LabDesk& lab, const std::string& view_file) {
+  const std::string &source = model.document.source, shipped = model.catalogue + "/..";
+  if (source.empty()) return model.recording->scenario.name + ".json";
+  if (is_in_folder(source, directory_of(absolute_path(view_file)))) return path_from_folder_of(view_file, source);
+  for (const char* folder : {"/courses", "/assignments"})  // whose names are not unique
+    if (!model.catalogue.empty() && is_in_folder(source, shipped + folder)) return path_from_folder_of(shipped + folder, source);
+  return file_name_in(lab.file());
+}
+
 }  // namespace
 
-/// `is_whole`: it holds the edited scenario, instead of the changes to the original.
-static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab, bool is_whole = false) {
-  if (!lab.has_scenario() || !model.has_run()) {
-    model.notice = "nothing is open";
-    return std::nullopt;
-  }
+/// `original`: what its patches apply to; null: they hold whole scenarios.
+static ViewFile view_of(const Model& model, const LabDesk& lab, const Json* original, const Json& version) {
   ViewFile view;
   view.scenario = model.shown_path.empty() ? lab.file() : model.shown_path;
-  const Json* original = is_whole || model.shown_path == new_scenario_path ? nullptr : &lab.branches().root();
-  view.overrides = view_patch(original, lab.branches().json());
-  if (model.screen == Screen::experiment) view.chart = model.chart;
-  if (model.previous && !lab.branches().json().contains("experiment")) {
-    Json before = to_json(model.previous->scenario);
-    before["seed"] = model.previous->run.seed;
+  view.overrides = view_patch(original, version);
+  if (const Recording* const other = other_run(model, lab)) {
+    Json before = to_json(other->scenario);
+    before["seed"] = other->run.seed;
     // An edited run has dropped its text, and is called by its name.
-    if (before.value("title", "") == model.previous->scenario.name) before.erase("title");
+    if (before.value("title", "") == other->scenario.name) before.erase("title");
     for (const char* key : {"title", "question", "lesson"})
       if (!before.contains(key) && lab.branches().root().contains(key)) before[key] = lab.branches().root()[key];
     view.before = view_patch(original, before);
   }
+  const bool shows_point = model.screen == Screen::runs && model.comparison && model.comparison->point;
+  if (model.screen == Screen::experiment || shows_point) view.chart = model.chart;
+  if (shows_point || (model.screen == Screen::runs && view.before)) view.comparison = model.comparison;
   if (!lab.is_running()) view.digest = to_hex(model.whole_run()->trace().digest());  // else that of another version
   view.place = place_of(model.cursor.at, model.view, model.scale);
   if (model.recording->fact_at(model.cursor.at) != model.cursor.fact)
@@ -83,35 +106,88 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab, bool is
   return view;
 }
 
-void save_view(Model& model, const LabDesk& lab, const std::string& file) {
-  // Changes would be applied to the file as it is when the view is opened, and Save may have made them already.
-  const Document& document = model.document;
-  const bool has_lost_original =
-      !document.source.empty() && measuring::utf16_as_utf8(bytes_of_file(document.source).value_or("")) != document.text;
-  const bool may_lose_original = model.has_unsaved_edits && is_same_path(document.path, document.source);
-  if (const std::optional<ViewFile> view = view_of(model, lab, has_lost_original || may_lose_original))
-    model.export_file(export_path(model, file, ".view.json"), text_of(*view));
+/// With an experiment that is on the screen, but only proposed.
+static ViewFile view_of_screen(const Model& model, const LabDesk& lab, Json version) {
+  const bool shows_experiment = model.screen == Screen::experiment || (model.screen == Screen::runs && model.comparison && model.comparison->point);
+  if (shows_experiment && !model.proposed_experiment.is_null()) version["experiment"] = model.proposed_experiment;
+  ViewFile view = view_of(model, lab, &lab.branches().root(), version);
+  if (view.chart) view.before.reset();
+  return view;
 }
 
-std::string draft_of(Model& model, const LabDesk& lab) {
-  ViewFile view = view_of(model, lab, has_threads).value();
-  view.name = document_name(model);
-  view.before.reset();
+/// For the user's own return, after which the earlier runs and the theme are those of then.
+static ViewFile own_view(const Model& model, const LabDesk& lab, ViewFile view) {
+  const bool has_name = !model.document.name.empty() || !model.document.source.empty() || model.shown_path == new_scenario_path;
+  if (has_name) view.name = document_name(model);
+  if (lab.problems().empty() && !view.comparison) view.before.reset();
   view.digest.clear();
   view.theme.clear();
-  if (!has_threads)  // the address bar keeps it
-    if (const EncodedLink link = link_of(view, linked_scenario(model, lab), lab.file(), model.catalogue); link.fragment) return *link.fragment;
+  return view;
+}
+
+ViewFile view_for_address(const Model& model, const LabDesk& lab, const Json& version) {
+  ViewFile view = own_view(model, lab, view_of_screen(model, lab, version));
+  view.is_editing = model.is_editing && model.screen == Screen::run && !view.is_presented;
+  return view;
+}
+
+Json linked_view(const Model& model, const LabDesk& lab, const ViewFile& view) {
+  Json linked = view_for_link(view, linked_scenario(model, lab), lab.file(), model.catalogue);
+  embed_measurements(linked, lab.file());
+  return linked;
+}
+
+void save_view(Model& model, const LabDesk& lab, const std::string& file) {
+  if (!is_open(model, lab)) return;
+  const std::string path = export_path(model, file, ".view.json");
+  Json view = {{"lockstep_view", 1}, {"source", source_for_view(model, lab, path)}};
+  view.update(view_with_scenario(view_of_screen(model, lab, lab.branches().json()), linked_scenario(model, lab)));
+  embed_measurements(view, lab.file());
+  name_listed_files(view, model.document.outside_files, directory_of(path));
+  model.export_file(path, file_text(view));
+  if (const auto left = file_references(view); !left.empty()) model.wishes.back().request.note = "it needs " + left.begin()->second;
+}
+
+static std::string draft_of_view(const Model& model, const LabDesk& lab, ViewFile view, const Json& version) {
+  view.comparison.reset();
+  view = own_view(model, lab, std::move(view));
+  const Json& since = has_threads ? model.document.saved : lab.branches().root();
+  const std::string edits = fmt::format("{}", fmt::join(describe_edits(since, version), "; "));
+  if (!has_threads) {
+    Json linked = linked_view(model, lab, view);
+    linked["edits"] = edits;
+    if (const EncodedLink link = encode_link(linked); link.fragment) return *link.fragment;
+  }
+  view.name = document_name(model);
+  view.overrides = view_patch(nullptr, version);
   if (!model.document.source.empty()) view.scenario = model.document.source;
-  Draft draft{model.document, lab.file(), lab.branches().root(), json_of(view),
-              fmt::format("{}", fmt::join(describe_edits(model.document.saved, lab.branches().json()), "; "))};
+  Draft draft{model.document, absolute_path(lab.file()), lab.branches().root(), json_of(view), edits};
   draft.document.name = view.name;
   return line_of_draft(draft);
 }
 
+std::string draft_of(const Model& model, const LabDesk& lab) {
+  const Json& version = lab.branches().json();
+  return draft_of_view(model, lab, view_of(model, lab, &lab.branches().root(), version), version);
+}
+
+std::string draft_of_version(const Model& model, const LabDesk& lab, const Json& version) {
+  ViewFile view;
+  view.scenario = model.shown_path.empty() ? lab.file() : model.shown_path;
+  view.overrides = view_patch(&lab.branches().root(), version);
+  return draft_of_view(model, lab, std::move(view), version);
+}
+
 void copy_link(Model& model, const LabDesk& lab, const std::string& file) {
-  const std::optional<ViewFile> view = view_of(model, lab);
-  if (!view) return;
-  const EncodedLink link = link_of(*view, linked_scenario(model, lab), lab.file(), model.catalogue);
+  if (!is_open(model, lab)) return;
+  Json view = linked_view(model, lab, view_of_screen(model, lab, lab.branches().json()));
+  if (const auto outside = name_listed_files(view, model.document.outside_files); !outside.empty()) {
+    const std::string reason = outside.front() + " is outside the scenario's folder, so a link does not carry it; copy it into that folder, and name the copy in the scenario";
+    model.notice = "no link: " + reason;
+    model.failed_write = {"No link: " + reason + '.', false};
+    return;
+  }
+  const EncodedLink link = encode_link(view);
   model.notice = link.fragment ? "copied the link" : "no link: " + link.problem;
   if (!link.fragment) return;
   // A browser's page puts its address in front.
@@ -124,19 +200,26 @@ void save_page(Model& model, const std::string& file) {
     model.notice = "nothing is open";
     return;
   }
-  model.export_file(export_path(model, file, ".html"), page_html(*model.recording));
+  model.export_file(export_path(model, file, ".html"), page_html(model.shown_run(), Occasion::page, model.document.outside_files));
+  if (model.screen == Screen::runs)
+    model.wishes.back().request.note = fmt::format("of the compared runs it has only {}", quote(model.compared_labels.at(model.compared_focus)));
+}
+
+void apply_zoom(Model& model, const ViewFile::Position& place) {
+  model.set_scale(scale_named(place.scale));
+  if (place.begin == place.end) return;
+  model.view.begin = place.begin;
+  model.view.end = place.end;
+  model.view.keep_inside(model.axis);
 }
 
 void apply_view(Model& model, const ViewFile& view) {
   if (!model.has_run()) return;
   model.go_to(view.chart ? Screen::experiment : Screen::run);
   model.chart = view.chart.value_or("");
-  model.set_scale(scale_named(view.place.scale));
-  if (view.place.begin != view.place.end) {
-    model.view.begin = view.place.begin;
-    model.view.end = view.place.end;
-    model.view.keep_inside(model.axis);
-  }
+  if (view.is_editing) model.open_editor();
+  if (view.comparison || view.fix > 0) model.awaited_view = view;
+  apply_zoom(model, view.place);
   model.own_time = view.own_time;
   if (view.is_by_hand)
     model.step_by_hand();

@@ -8,6 +8,7 @@
 #include "sim/scenario/format/write.hpp"
 #include "sim/teach/grade/allowed_faults.hpp"
 #include "sim/teach/schedule/same_moves.hpp"
+#include "viz/panels/lab_panels.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -156,6 +157,11 @@ void ScheduleDesk::pump(Model& model) {
   if (opening_ != model.openings) open(model);
   if (std::exchange(stop_requests_, model.stop_requests) != model.stop_requests) destination_.reset();
   const std::optional<schedule::Move> move = std::exchange(chosen_, std::nullopt);
+  if (model.awaited_view && !model.awaited_view->comparison) {
+    const std::size_t fix = std::exchange(model.awaited_view, std::nullopt)->fix;
+    if (model.is_scheduling()) follow(model);
+    if (puzzle_.won) pick_fix(model, std::to_string(fix));
+  }
   if (!model.is_scheduling()) {
     cursors_.clear();
     if (!model.shows(Pane::code)) return destination_.reset();
@@ -264,12 +270,21 @@ void ScheduleDesk::pick_fix(Model& model, const std::string& number) {
       go_on(model, to_json(same.scenario), fix.label,
             again.value_or(puzzle_.puzzle->reached_at(*puzzle_.won).value_or(TrueTime()) + 100ms));
       model.tried_fix = lab_->branches().current();
+      if (model.has_address) note_address_of_fix(model, i + 1);
     } catch (const RunError& error) {
       model.notice = error.what();
     }
     return;
   }
   model.notice = "there is no such fix: reach a puzzle's goal first";
+}
+
+void ScheduleDesk::note_address_of_fix(Model& model, std::size_t number) const {
+  ViewFile view = view_for_address(model, *lab_, lab_->branches().nodes()[winning_version_].json);
+  view.place = {.cursor = puzzle_.puzzle->reached_at(*puzzle_.won).value_or(TrueTime()).ns()};
+  view.event = -1;
+  view.fix = number;
+  model.indirect_address = {linked_view(model, *lab_, view), model.openings, lab_->branches().current()};
 }
 
 void ScheduleDesk::go_on(Model& model, Json version, std::string label, TrueTime at) {

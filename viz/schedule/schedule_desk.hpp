@@ -71,6 +71,7 @@ class ScheduleDesk {
   void describe(TrueTime at);
   void make(Model& model, const schedule::Move& move);
   void pick_fix(Model& model, const std::string& number);
+  void note_address_of_fix(Model& model, std::size_t number) const;
   void go_on(Model& model, Json version, std::string label, TrueTime at);
 
   std::shared_ptr<LabDesk> lab_;

@@ -79,8 +79,8 @@ std::optional<Duration> parse_time(const std::string& text);
 
 /// The viewer's own actions: moving, stepping, looks.
 void add_standard_actions(ActionList& list);
-/// In viz/headless, which has the rasteriser.
-void add_figure_actions(ActionList& list);
+/// In viz/headless, which has the rasteriser. `timeline`: what the timeline shows.
+void add_figure_actions(ActionList& list, const std::function<const Model&()>& timeline);
 
 /// A Markdown table of all actions with their keys and gestures.
 std::string key_table(const ActionList& list);

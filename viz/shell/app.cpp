@@ -52,7 +52,7 @@ void Ui::heading(std::string_view text) const {
 
 App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_panels()) {
   add_standard_actions(actions_);
-  add_figure_actions(actions_);
+  add_figure_actions(actions_, [this]() -> const Model& { return timeline_model(); });
   present_.add_actions(actions_);
   add_start_actions(actions_);
   add_workspace_actions();

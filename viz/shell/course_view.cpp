@@ -186,7 +186,7 @@ void CourseView::draw_header(Model& model, Ui& ui) {
   follows_button_ = false;
   const bool leaves = button(ui, "course/list", "All lessons");
   if (button(ui, "course/viewer", "Full viewer"))
-    if (const EncodedLink link = link_of({}, session_->scenario(), "", ""); link.fragment) {
+    if (const EncodedLink link = encode_link(view_with_scenario({}, session_->scenario())); link.fragment) {
       model.wishes.push_back({Wish::Action::open, *link.fragment});
       model.shows_course = false;
     }

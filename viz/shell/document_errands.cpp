@@ -74,14 +74,16 @@ void Errands::write(WriteRequest request, const Fingerprints& agreed) {
   }
   // Nobody chose the folder of an export, and after a double click nobody knows the current one.
   const std::string shown = is_export && model.edits_in_place() ? absolute_path(path) : path;
-  model.notice = saved_notice_ = "saved " + shown + (request.note.empty() ? "" : "; " + request.note);
+  const std::string done = has_threads ? "saved " + shown : fmt::format("offered {} as a download", shown);
+  model.notice = saved_notice_ = done + (request.note.empty() ? "" : "; " + request.note);
   if (!is_export || !model.failed_write.leaves_edits_unsaved) model.failed_write = {};
   if (on_saved) on_saved(path);
   if (is_export) return;
   note_recent(path);
   if (model.edits_in_place()) model.path = path;
+  model.document.is_download = !has_threads;
   if (!request.ends_document) return;
-  model.draft.clear();
+  if (!model.document.is_download) model.draft.clear();
   model.open_new_scenario();
 }
 

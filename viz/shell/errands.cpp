@@ -64,19 +64,21 @@ bool can_be_opened(const std::string& path) {
   return path == new_scenario_path || std::filesystem::exists(path, error);
 }
 
-/// A view may come from another folder, another user or another system. `named` is the path that it has.
-std::string scenario_of_view(const std::string& named, const std::string& view_file, const std::string& catalogue) {
+/// The files that a view may mean by `named`, the likeliest first. It may come from another folder, user or system, so
+/// what was sent with it comes before what the reader has.
+std::vector<std::string> sources_of_view(const std::string& named, const std::string& view_file, const std::string& catalogue) {
   namespace fs = std::filesystem;
+  if (named == new_scenario_path) return {named};
   const fs::path path = portable_path("", named), folder = fs::path(view_file).parent_path();
-  // Relative to where the program was started, as it was when the view was saved, or to the view file.
-  for (const fs::path& one : {path, folder / path})
-    if (can_be_opened(one.string())) return one.string();
+  std::vector<std::string> files = {(folder / path.filename()).string(), path.string()};
+  if (path.is_relative()) files.insert(files.begin(), (folder / path).string());
   // The reader has its own copies of what is shipped: courses/locks/puzzles/pause.json is beside the catalogue.
   const std::string whole = '/' + path.generic_string();
   for (std::size_t slash = 0; !catalogue.empty() && slash < whole.rfind('/'); slash = whole.find('/', slash + 1))
-    if (const fs::path own = fs::path(catalogue + "/.." + whole.substr(slash)).lexically_normal(); can_be_opened(own.string()))
-      return own.string();
-  return story_named(path.stem().string(), catalogue).value_or((folder / path.filename()).string());
+    files.push_back(fs::path(catalogue + "/.." + whole.substr(slash)).lexically_normal().string());
+  if (const std::optional<std::string> shipped = story_named(path.stem().string(), catalogue)) files.push_back(*shipped);
+  std::erase_if(files, [](const std::string& file) { return !can_be_opened(file); });
+  return files;
 }
 
 }  // namespace
@@ -94,26 +96,41 @@ Errands::Opened Errands::run_draft(const std::string& line, Meter& meter) {
   }
 }
 
+/// `path`: what to open again, unless the scenario is that of a file.
+Errands::Opened Errands::run_carried(OpenedLink carried, const std::string& path, Meter& meter) {
+  const std::string file = carried.is_of_file ? carried.scenario->file : path;
+  Document document = carried.is_of_file ? read_document(file) : Document();
+  if (!carried.is_of_file) document.values = carried.experiment_file;
+  try {
+    return {file, record_beside(std::move(*carried.scenario), meter), "", carried.view, std::move(document)};
+  } catch (const RunError& stopped) {
+    return {file, nullptr, std::string(stopped.what()) + "\n", ""};
+  }
+}
+
 Errands::Opened Errands::read_and_run(const std::string& path, const std::string& catalogue, const std::string& puzzles, Meter& meter) {
   if (is_draft_line(path)) return run_draft(path, meter);
   if (const std::string text = link_in(path); !text.empty()) {
     OpenedLink link = open_link(text, catalogue, puzzles);
     if (!link.scenario) return {"link", nullptr, link.problem + "\n", ""};
     const std::string file = link.scenario->file;
-    Document document = link.is_of_file ? read_document(file) : Document();
-    if (!link.is_of_file) document.values = link.experiment_file;
-    try {
-      return {file, record_beside(std::move(*link.scenario), meter), "", link.view, std::move(document)};
-    } catch (const RunError& stopped) {
-      return {file, nullptr, std::string(stopped.what()) + "\n", ""};
-    }
+    Opened opened = run_carried(std::move(link), file, meter);
+    opened.document.is_of_link = true;
+    return opened;
   }
   if (const std::string text = view_text(path); !text.empty()) {
     const ReadView view = read_view(text);
     if (!view.view) return {path, nullptr, path + ": " + view.problem + "\n", ""};
-    const std::string scenario = scenario_of_view(view.view->scenario, path, catalogue);
-    if (!can_be_opened(scenario))
-      return {path, nullptr, fmt::format("{}: its scenario {} was not found\n", path, view.view->scenario), ""};
+    const std::vector<std::string> sources = sources_of_view(view.view->scenario, path, catalogue);
+    if (const Json whole = values_in_text(text); whole.contains("scenario") && whole["scenario"].is_object()) {
+      OpenedLink carried = open_view_with_scenario(whole, path, sources, puzzles);
+      if (!carried.scenario) return {path, nullptr, path + ": " + carried.problem + "\n", ""};
+      Opened opened = run_carried(std::move(carried), path, meter);
+      note_outside_files(whole, path, opened.document);
+      return opened;
+    }
+    if (sources.empty()) return {path, nullptr, fmt::format("{}: its scenario {} was not found\n", path, view.view->scenario), ""};
+    const std::string& scenario = sources.front();
     if (!view_text(scenario).empty()) return {path, nullptr, path + ": names another view file\n", ""};
     Opened opened = read_and_run(scenario, catalogue, puzzles, meter);
     opened.view = text;
@@ -146,7 +163,9 @@ Errands::Opened Errands::run_changed(const std::string& path, const std::vector<
   ReadResult read = read_scenario_json(*values.json, stem_of(path) + "-run.json", directory_of(path));
   if (!read.scenario) return {path, nullptr, format_problems(path, read.problems), ""};
   try {
-    return {std::string(new_scenario_path), record_beside(std::move(*read.scenario), meter), "", ""};
+    Opened opened{std::string(new_scenario_path), record_beside(std::move(*read.scenario), meter), "", ""};
+    opened.document.outside_files = read_document(path).outside_files;
+    return opened;
   } catch (const RunError& stopped) {
     return {path, nullptr, std::string(stopped.what()) + "\n", ""};
   }
@@ -210,6 +229,7 @@ void Errands::take_opened(Opened opened) {
   if (is_reloading_) {
     asks_for_run = model.screen == Screen::run;
     document.exports = model.document.exports;
+    document.exported = model.document.exported;
     const std::string changed = file_changed_on_disk(model.document);
     model.show_reloaded(std::move(opened.recording));
     add_notice("reloaded " + file_name_in(changed.empty() ? wanted_ : changed) + ", which has changed on disk");
@@ -227,9 +247,21 @@ void Errands::take_opened(Opened opened) {
   model.document = std::move(document);
   if (!model.experiment_file.is_null() && !asks_for_run) model.go_to(Screen::experiment);
   if (opened.view.empty()) return;
+  // The address of a browser's page is a link with the edits of its draft.
+  const std::deque<std::string>& drafts = model.earlier_drafts;
+  auto own = std::find(drafts.begin(), drafts.end(), wanted_);
+  if (own == drafts.end()) own = std::find_if(drafts.begin(), drafts.end(), [this](const auto& one) { return have_same_edits(one, wanted_); });
+  const std::string draft = own == drafts.end() ? "" : *own;
+  if (!draft.empty()) model.document.is_of_link = false;
   app_.perform("view.apply", opened.view);
   // A draft leaves the list only once its edits are in the editor.
-  if (model.notice.empty() && std::erase(model.earlier_drafts, wanted_) > 0) model.draft = wanted_;
+  if (model.notice.empty() && std::erase(model.earlier_drafts, draft) > 0) model.draft = draft;
+}
+
+bool Errands::is_opening() const {
+  const Model& model = app_.model;
+  return opening_ || model.is_applying_view || model.awaited_view ||
+         std::any_of(model.wishes.begin(), model.wishes.end(), [](const Wish& wish) { return wish.kind == Wish::Action::open; });
 }
 
 void Errands::work() {

@@ -10,6 +10,7 @@
 
 #include "sim/scenario/variation.hpp"
 #include "viz/document/work_store.hpp"
+#include "viz/editor/view_link.hpp"
 #include "viz/shell/app.hpp"
 #include "viz/shell/meter.hpp"
 
@@ -41,6 +42,8 @@ class Errands {
   Errands(const Errands&) = delete;
   Errands& operator=(const Errands&) = delete;
   bool is_busy() const { return opening_.has_value() || app_.is_busy(); }
+  /// A scenario is being opened, or brought to the screen that its view names.
+  bool is_opening() const;
   bool wants_to_quit() const { return wants_to_quit_; }
 
   /// Called with the path of each file that has been written; may be empty.
@@ -57,6 +60,7 @@ class Errands {
     Document document{};
   };
   static Opened read_and_run(const std::string& path, const std::string& catalogue, const std::string& puzzles, Meter& meter);
+  static Opened run_carried(OpenedLink carried, const std::string& path, Meter& meter);
   static Opened run_draft(const std::string& line, Meter& meter);
   static Opened run_changed(const std::string& path, const std::vector<Change>& changes, Meter& meter);
   void begin_opening(const std::string& path, const std::vector<Change>& changes);

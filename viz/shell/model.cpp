@@ -53,6 +53,9 @@ bool Model::edits_in_place() const { return has_threads && !is_scripted; }
 void Model::export_file(std::string file, std::string bytes, bool takes_unused_name) {
   Wish wish{Wish::Action::write};
   wish.request.files.push_back({std::move(file), std::move(bytes)});
+  wish.request.subject = fmt::format("{} {} {}", static_cast<int>(screen), chart, edits);
+  for (const RecordingPtr& run : screen == Screen::runs ? compared : std::vector{whole_run()})
+    if (run != nullptr) wish.request.subject += fmt::format(" {}", run->trace().digest());
   wish.request.takes_unused_name = takes_unused_name;
   wishes.push_back(std::move(wish));
 }
@@ -172,8 +175,14 @@ void Model::reveal_cause() {
 }
 
 StillOptions Model::figure() const {
-  if (!explained && view.length() > fitted_.length() * 0.95) return {};
-  return {.cause = &cause(), .axis = &axis, .view = {std::max(view.begin, axis.first() - view.length() / 50), std::min(view.end, axis.last())}};
+  const bool is_alone = screen != Screen::runs;
+  return {.cause = is_alone ? &cause() : nullptr,
+          .axis = &axis,
+          .view = {std::max(view.begin, axis.first() - view.length() / 50), std::min(view.end, axis.last())},
+          .own_time = own_time,
+          .details = shows_details,
+          .messages = shows_messages,
+          .all_lanes = is_alone && shown_folding() == nullptr};
 }
 
 void Model::fit_activity() {
@@ -213,6 +222,9 @@ void Model::show(RecordingPtr next) {
   if (has_run() && shows_start() && !is_scripted) stop_presenting();  // the user has not asked to present
   steps_by_hand = steps_by_hand && is_scripted;  // released scripts go on stepping
   tried_fix.reset();
+  awaited_view.reset();
+  outcome = {};
+  save_awaits_outcome = false;
   side_effect.clear();
   ++openings;
   screen = Screen::run;
@@ -248,6 +260,7 @@ void Model::show_reloaded(RecordingPtr next) {
   go_to(Screen::run);
   compared.clear();
   tried_fix.reset();
+  outcome = {};
   ++openings;
   replace(std::move(next));
 }

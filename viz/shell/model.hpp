@@ -19,6 +19,7 @@
 #include "viz/document/document.hpp"
 #include "viz/editor/fault_edits.hpp"
 #include "viz/lab/lessons.hpp"
+#include "viz/lab/view_file.hpp"
 #include "viz/shell/panes.hpp"
 #include "viz/story/picture_names.hpp"
 
@@ -75,6 +76,23 @@ struct RealRun {
   std::string (*parting)(const Trace& simulated, const Trace& real) = nullptr;
 };
 
+/// What the runs of an experiment say of its expectations.
+struct ExperimentOutcome {
+  struct Failed {
+    std::string pointer, text;
+  };
+  Json version;  ///< of the editor; null: none has been run
+  bool is_complete = false;
+  std::vector<Failed> failed{};
+};
+
+/// The address of a run that is reached from another screen: a puzzle's fix, or one of several compared runs.
+struct IndirectAddress {
+  Json view;  ///< as a link has it
+  std::uint64_t opening = 0;
+  std::size_t version = 0;  ///< of the editor, while which it holds
+};
+
 enum class Status : std::uint8_t { empty, loading, showing, failed };
 
 /// What fills the window: the open scenario's run, its experiment, or several runs on one time axis.
@@ -93,6 +111,12 @@ struct Model {
   Json experiment_file;                         ///< the open file as it is written, if it has an experiment; else null
   Screen screen = Screen::run;
   std::vector<RecordingPtr> compared;           ///< those of Screen::runs
+  std::vector<std::string> compared_labels;
+  std::size_t compared_focus = 0;               ///< the one that was asked for
+  std::optional<ViewFile::Comparison> comparison;  ///< how a view names them; nothing: it cannot
+  Json proposed_experiment;                     ///< that those two screens show; null: the scenario has it
+  ExperimentOutcome outcome;
+  bool save_awaits_outcome = false;
   std::string chart;                            ///< the check or metric of Screen::experiment; empty: those of the file
   std::string answer;                           ///< what those two screens say first
   Json observed_expectations;                   ///< of that experiment, by variant; null until all its runs are done
@@ -151,6 +175,13 @@ struct Model {
   std::deque<std::string> earlier_drafts;  ///< of scenarios that were open before; the newest last
   std::map<std::string, std::string> draft_times;  ///< when each was stored, in words
   std::string store_failure;                       ///< why drafts cannot be stored; empty: they can
+
+  // The address.
+  bool has_address = false;  ///< as in a browser
+  std::string address;       ///< then: the fragment of a URL that opens this screen; empty: there is none
+  std::optional<IndirectAddress> indirect_address;
+  bool is_applying_view = false;         ///< its versions are being run
+  std::optional<ViewFile> awaited_view;  ///< it has been applied, but for its comparison or fix
 
   // Files.
   Document document;
@@ -250,8 +281,10 @@ struct Model {
   const CauseSteps& cause() const { return explained_cause ? *explained_cause : recording->steps; }
   /// Moves the view, if it does not show all of that cause.
   void reveal_cause();
-  /// The part of the run that the user has zoomed into, if any, with that cause.
+  /// What the timeline shows of the open run, or of each compared one.
   StillOptions figure() const;
+  /// Of compared runs, the one that was asked for.
+  const Recording& shown_run() const { return screen == Screen::runs && compared_focus < compared.size() ? *compared[compared_focus] : *recording; }
 
   bool has_run() const { return recording != nullptr && recording->fact_count() > 0; }
   const Trace& trace() const { return recording->trace(); }

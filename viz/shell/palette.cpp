@@ -149,12 +149,12 @@ void draw_other_forms(Model& model, Ui& ui) {
   };
   offer("lab/save-view", "The view", "A small file that opens exactly what you see (Ctrl+Shift+S)", "view.save",
         ".view.json");
+  if (model.screen == Screen::experiment) return;  // it shows no run
   ImGui::SameLine();
   offer("lab/save-page", "A web page", "With the timeline, the narration and the verdicts", "page.save", ".html");
   beside(ui, "A puzzle");
   offer("lab/save-puzzle", "A puzzle", "Without its faults, for a student to cause this failure by hand", "puzzle.save",
         "-puzzle.json");
-  if (model.screen != Screen::run) return;
   beside(ui, "The timeline as SVG");
   offer("lab/save-svg", "The timeline as SVG", "A figure for a slide or a paper (Ctrl+Shift+E)", "export.svg", ".svg");
   offer("lab/save-png", "The timeline as PNG", "The same figure in pixels", "figure.png", ".png");

@@ -168,7 +168,7 @@ const char* course_link(const char* scenario, const char* lua) {
     values["algorithm"]["lua"] = Json::array({lua});
     values["algorithm"]["lua_name"] = "lock.lua";
   }
-  return as_text(viz::link_of({}, std::move(values), "", "").fragment.value_or(""));
+  return as_text(encode_link(viz::view_with_scenario({}, std::move(values))).fragment.value_or(""));
 }
 }
 

@@ -48,7 +48,7 @@ void page_clipboard(const char* text) { the_page()->set_clipboard(text); }
 
 void page_open_fragment(const char* fragment) { the_page()->open_fragment(fragment); }
 void page_open_file(const char* path) { the_page()->open_file(path); }
-void page_keep_draft(const char* draft) { the_page()->app().model.keep_draft(draft); }
+void page_set_drafts(const char* drafts) { the_page()->set_drafts(Json::parse(drafts, nullptr, false)); }
 bool page_perform(const char* action, const char* argument) { return the_page()->app().perform(action, argument); }
 
 const char* page_status() { return returned(the_page()->status()); }

@@ -32,6 +32,7 @@ BrowserPage::BrowserPage(float scale, Theme theme)
   ImGui_ImplOpenGL3_Init("#version 300 es");
   app_.model.theme = theme;
   app_.model.catalogue = catalogue;
+  app_.model.has_address = true;
   errands_.on_saved = [](const std::string& path) { browser_download(path.c_str()); };
 }
 
@@ -73,13 +74,20 @@ void BrowserPage::key(Key key, Modifiers held, bool is_down) {
 void BrowserPage::open_fragment(const std::string& fragment) {
   const std::string name = fragment.substr(std::min<std::size_t>(1, fragment.size()));
   if (has_link(fragment)) return errands_.open(fragment);
-  if (name == "new") {
-    app_.perform("scenario.new");
-    return;
-  }
+  if (name == "new") return app_.model.open_new_scenario();
   if (name.empty()) return errands_.open(topics_of(catalogue).front().files.front());
   if (const std::optional<std::string> file = story_named(name, catalogue)) return errands_.open(*file);
   app_.model.fail("The address names no scenario of the catalogue, and is no link.\n");
+}
+
+void BrowserPage::set_drafts(const Json& drafts) {
+  Model& model = app_.model;
+  model.earlier_drafts.clear();
+  model.draft_times.clear();
+  for (const Json& draft : drafts) {
+    const std::string& line = model.earlier_drafts.emplace_back(draft.value("text", ""));
+    if (const std::string time = draft.value("time", ""); !time.empty()) model.draft_times[line] = time;
+  }
 }
 
 std::string BrowserPage::status() {
@@ -92,11 +100,9 @@ std::string BrowserPage::status() {
     status["verdict"] = model.screen != Screen::run ? model.answer
                         : model.hides_end()         ? ""
                                                     : model.recording->conclusion_with_warning();
-    status["digest"] = to_hex(model.whole_run()->trace().digest());
+    status["digest"] = to_hex((model.screen == Screen::runs ? model.shown_run() : *model.whole_run()).trace().digest());
     status["cursor"] = model.cursor.at.ns();
     status["unsaved"] = model.has_unsaved_edits;
-    status["isOfCatalogue"] =
-        model.shown_path.starts_with(catalogue) || model.shown_path.starts_with(experiments_beside(catalogue));
   }
   if (model.is_presenting || model.is_scheduling())
     status["sentence"] = model.is_scheduling() ? model.sentence : app_.presenter().sentence();
@@ -104,6 +110,8 @@ std::string BrowserPage::status() {
   status["request"] = std::exchange(model.shows_choose, false) ? "choose" : model.host_request;
   status.update(accessible_content(app_));
   status["openings"] = model.openings;
+  status["isOpening"] = errands_.is_opening();
+  status["address"] = model.address;
   status["draft"] = model.draft;
   status["earlierDrafts"] = model.earlier_drafts;
   return status.dump(-1, ' ', false, Json::error_handler_t::replace);

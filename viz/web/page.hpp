@@ -25,6 +25,8 @@ class BrowserPage {
   /// A URL's fragment: a link, a name from the catalogue, "#new", or nothing for the first lesson.
   void open_fragment(const std::string& fragment);
   void open_file(const std::string& path) { errands_.open(path); }
+  /// The earlier drafts, each with its "text" and its "time" in words.
+  void set_drafts(const Json& drafts);
 
   App& app() { return app_; }
   /// What is shown, as JSON: for the page's text alternative, and for tests.

@@ -85,6 +85,28 @@ std::string title_of_experiment(const Json& scenario) {
   return title;
 }
 
+/// As the reader of experiments words it.
+std::string place_in_experiment(const std::string& parent, const std::string& key) {
+  return key.find('/') == std::string::npos ? pointer_to(parent, key) : parent + '/' + quote(key);
+}
+
+/// True: nothing is left of it but the points that it was about.
+bool remove_below(Json& values, const std::string& pointer, const std::vector<std::string>& pointers) {
+  if (std::count(pointers.begin(), pointers.end(), pointer) > 0) return true;
+  const auto is_below = [&pointer](const std::string& one) { return one.starts_with(pointer + '/'); };
+  if (!values.is_structured() || std::none_of(pointers.begin(), pointers.end(), is_below)) return false;
+  Json kept = values.is_array() ? Json::array() : Json::object();
+  for (const auto& item : values.items()) {
+    if (remove_below(item.value(), place_in_experiment(pointer, item.key()), pointers)) continue;
+    if (kept.is_array())
+      kept.push_back(item.value());
+    else
+      kept[item.key()] = item.value();
+  }
+  values = std::move(kept);
+  return values.size() == (values.contains("at") ? 1 : 0);
+}
+
 }  // namespace
 
 Json experiment_file_at(const std::string& path) {
@@ -151,6 +173,23 @@ Json authors_form(const Json& filed, const Json& original, const Json& edited, c
   if (filed.contains("experiment") && merged.value("title", Json()) == title_of_experiment(filed))
     merged["title"] = title_of_experiment(merged);
   return merged;
+}
+
+bool has_expectations(const Json& experiment) {
+  if (!experiment.is_object()) return false;
+  const Json variants = experiment.value("variants", Json::object());
+  return experiment.contains("expect") ||
+         std::any_of(variants.begin(), variants.end(), [](const Json& one) { return one.contains("expect"); });
+}
+
+void remove_expectations(Json& scenario, const std::vector<std::string>& pointers) {
+  const auto remove_of = [&pointers](Json& owner, const std::string& place) {
+    if (owner.contains("expect") && remove_below(owner["expect"], place + "/expect", pointers)) owner.erase("expect");
+  };
+  remove_of(scenario["experiment"], "/experiment");
+  if (experiment_part(scenario, "variants").empty()) return;
+  for (const auto& variant : scenario["experiment"]["variants"].items())
+    remove_of(variant.value(), place_in_experiment("/experiment/variants", variant.key()));
 }
 
 void add_missing_expectations(Json& experiment, const Json& by_variant) {

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "sim/input/json_text.hpp"
 
@@ -25,6 +26,11 @@ Json short_form(Json edited, const std::string& file);
 
 /// `filed` with the changes from `original`, which is its editor's form, to `edited`.
 Json authors_form(const Json& filed, const Json& original, const Json& edited, const std::string& file);
+
+/// Its own, or a variant's.
+bool has_expectations(const Json& experiment);
+/// Those at these places (experiment::Judged::place), with each list or object that then asserts nothing.
+void remove_expectations(Json& scenario, const std::vector<std::string>& pointers);
 
 /// Gives each variant about which the experiment expects nothing its entry of `by_variant`.
 void add_missing_expectations(Json& experiment, const Json& by_variant);
