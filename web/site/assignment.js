@@ -1,18 +1,19 @@
 // An assignment's page: the statement, a Lua editor whose draft is stored, and Check.
 import { connectOpening, createEditor, downloadScript, markLine } from "./editor.js";
 import { Grader } from "./grader.js";
-import { create, element, findAddressed, idOf, loadCourses, noteStorage, setLink, setText, showMessage, viewerAddress } from "./page.js";
+import { create, element, findAddressed, idOf, loadCourses, setLink, setText, showMessage, viewerAddress } from "./page.js";
 import { playerOfRun } from "./player.js";
+import { ScriptDrafts } from "./script-drafts.js";
 import { loadSimulator } from "./simulator.js";
-import { load, store } from "./storage.js";
+import { store } from "./storage.js";
 
-const EARLIER_DRAFTS_MAX = 10;
 const VERDICTS = { pass: "Passed.", fail: "Not passed.", error: "Not passed: your lock has an error.", defect: "No grade." };
 
 const [program, { courses, reference }] = await Promise.all([loadSimulator(), loadCourses()]);
 const grader = new Grader();
 const player = playerOfRun(program);
 const editor = createEditor(check);
+const drafts = new ScriptDrafts(editor);
 
 /** @type {import("./program").Course["assignments"][number]} */
 let assignment;
@@ -20,20 +21,9 @@ let storageKey = "";
 /** The script that the result is about. @type {string | undefined} */
 let checkedScript;
 
-/** @param {object} changes */
-const save = (changes) => noteStorage(store(storageKey, { ...load(storageKey), ...changes }));
-
-/** The oldest first. @returns {string[]} */
-const earlierDrafts = () => [load(storageKey).earlier].flat().filter((draft) => typeof draft === "string");
-
-/** Keeps the present draft for "Earlier draft". @param {string} script @param {string} notice */
+/** @param {string} script @param {string} notice */
 function replaceDraft(script, notice) {
-  const present = editor.getValue();
-  const earlier = earlierDrafts().filter((draft) => draft !== script && draft !== present);
-  if (present !== script && present !== assignment.starter) earlier.push(present);
-  save({ earlier: earlier.slice(-EARLIER_DRAFTS_MAX) });
-  editor.setValue(script);
-  element("earlier").hidden = earlier.length === 0;
+  drafts.replace(script);
   setText("notice", notice);
 }
 
@@ -61,7 +51,7 @@ async function check() {
   element("feedback").dataset.grade = grade.result;
   element("outdated").hidden = editor.getValue() === script;
   element("onward").hidden = !passes;
-  if (passes) save({ solved: true });
+  if (passes) store(storageKey, { solved: true });
   if (editor.getValue() === script) markLine(editor, grade.reason);
   const opening = "This run shows it. Step through it; your script stays as it is.";
   if (grade.counterexample && program.ccall("course_open_counterexample", "boolean", ["string", "string"], [grade.counterexample, opening])) {
@@ -105,11 +95,8 @@ function openAddressed() {
   setText("onward", next ? `${next.title} →` : "That was the last assignment. Back to the course →");
   setLink("onward", next ? `#${idOf(course, next)}` : "index.html");
   showResult("", "", "");
-  const { draft } = load(storageKey);
-  editor.setValue(typeof draft === "string" ? draft : assignment.starter);
-  editor.clearHistory();
+  drafts.open(storageKey, assignment.starter);
   editor.refresh();
-  element("earlier").hidden = earlierDrafts().length === 0;
   scrollTo(0, 0);
   element("title").focus();
   grader.prepare();
@@ -120,24 +107,10 @@ element("check").onclick = check;
 element("download").onclick = () => downloadScript(editor.getValue(), `${assignment.name}.lua`);
 element("share").onclick = copyLink;
 element("starter").onclick = () => replaceDraft(assignment.starter, "This is the starter. “Earlier draft” brings your script back.");
-element("earlier").onclick = () => {
-  // The newest one first, and the present draft goes to the far end, so that repeated clicks reach them all.
-  const drafts = earlierDrafts();
-  const script = drafts.pop() ?? editor.getValue();
-  save({ earlier: [editor.getValue(), ...drafts].filter((draft) => draft !== script) });
-  editor.setValue(script);
-  setText("notice", "This is an earlier draft. Press the button again for the others.");
-};
 editor.on("change", () => {
-  save({ draft: editor.getValue() });
   setText("notice", "");
   element("link").hidden = true;
   element("outdated").hidden = checkedScript === undefined || checkedScript === editor.getValue();
-});
-// The same assignment in another tab: both show one draft, so that neither overwrites the other's work unseen.
-addEventListener("storage", () => {
-  const { draft } = load(storageKey);
-  if (typeof draft === "string" && draft !== editor.getValue()) editor.setValue(draft);
 });
 element("reference").innerHTML = reference;
 addEventListener("hashchange", openAddressed);

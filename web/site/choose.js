@@ -1,14 +1,16 @@
 // "Which TTL do I need?": the form of `lockstep choose` and its answer. Files go to the worker and nowhere else.
 import { Background } from "./background.js";
 import { create, element, setText, showMessage } from "./page.js";
+import { load, loadForTab, store, storeForTab } from "./storage.js";
 
 const FILE_BYTES_MAX = 256 << 20;
+const RECORD = "choose";
 
 const background = new Background();
 /** @type {{fields: import("./program").Field[], example: import("./program").Form}} */
 const { fields, example } = await background.call("choose_fields", [], { onLoading: (text) => setText("message", text) });
 /** @type {import("./program").Form} */
-let form = { ...example, system: {} };
+let form = storedForm() ?? { ...example, system: {} };
 /** By name. @type {Map<string, File>} */
 const files = new Map();
 /** @type {import("./program").Answer | undefined} */
@@ -18,6 +20,19 @@ let asked = "";
 let chooserKey = "";
 /** Files are taken one after the other. */
 let taking = Promise.resolve();
+
+/** This tab's, or else the last one that was filled in. @returns {import("./program").Form | undefined} */
+function storedForm() {
+  const stored = loadForTab(RECORD) ?? load(RECORD).last?.form;
+  return stored?.system && stored.measured ? stored : undefined;
+}
+
+/** After a change by the user. The address may be that of an earlier answer, which a reload would bring back. */
+function keepForm() {
+  storeForTab(RECORD, form);
+  store(RECORD, { last: { form } });
+  if (location.hash !== "") history.replaceState(null, "", location.pathname);
+}
 
 /** @param {string} key */
 const inputOf = (key) => /** @type {HTMLInputElement} */ (element(`field-${key}`));
@@ -34,6 +49,7 @@ function createField({ key, label, help, placeholder, choices, isMain, takesFile
     setText(`problem-${key}`, "");
     inputOf(key).ariaInvalid = "false";
     noteChange();
+    keepForm();
   };
   const choose = () => {
     chooserKey = key;
@@ -165,6 +181,7 @@ async function takeFiles(dropped, key) {
     for (const file of dropped) files.set(file.name, file);
     if (asked !== "") asked += " "; // a new file of the same name is a change too
     fill(taken.form);
+    keepForm();
   } catch (error) {
     taken = { notice: `Cannot read ${names.join(", ")}: ${error instanceof Error ? error.message : error}`, hasProblem: true };
   }
@@ -178,6 +195,7 @@ async function openAddress() {
   const opened = await background.call("choose_open_link", [location.hash.slice(0, 1 << 20)]);
   if (opened.form) {
     fill(opened.form);
+    storeForTab(RECORD, form);
     return ask();
   }
   element("answer").hidden = true;
@@ -214,6 +232,7 @@ element("more").onclick = () => {
 };
 element("example").onclick = () => {
   fill(structuredClone(example));
+  keepForm();
   element("ask").focus();
 };
 element("stop").onclick = () => stop("Stopped.");

@@ -1,9 +1,9 @@
 // A lesson's page. The program has the lesson's state; this shows it, stores it, and follows the address.
 import { Grader } from "./grader.js";
-import { create, element, findAddressed, idOf, loadCourses, noteStorage, setLink, setText, showMessage, viewerAddress } from "./page.js";
+import { create, element, findAddressed, idOf, loadCourses, setLink, setText, showMessage, viewerAddress } from "./page.js";
 import { Player, readSlide } from "./player.js";
 import { loadSimulator } from "./simulator.js";
-import { load, store } from "./storage.js";
+import { changesBetween, load, store } from "./storage.js";
 
 const VERDICTS = { none: "", running: "Testing…", passed: "Solved.", failed: "Not yet." };
 
@@ -11,6 +11,8 @@ const [program, { courses }] = await Promise.all([loadSimulator(), loadCourses()
 const grader = new Grader();
 const player = new Player(program, perform);
 let storageKey = "";
+/** As this tab has last read or stored it. @type {Record<string, any>} */
+let progress = {};
 
 /** @returns {import("./program").LessonState} */
 const lessonState = () => JSON.parse(program.ccall("course_lesson", "string", [], []));
@@ -36,11 +38,18 @@ async function test() {
   show(false);
 }
 
+/** Only what has changed here, since another tab may be further. A lesson never becomes unsolved. @param {Record<string, any>} now */
+function keepProgress(now) {
+  const { solved, ...changes } = changesBetween(progress, now);
+  store(storageKey, solved ? { ...changes, solved } : changes);
+  progress = now;
+}
+
 /** @param {boolean} moves */
 function show(moves) {
   const state = lessonState();
   const isTested = state.test === "passed" || state.test === "failed";
-  noteStorage(store(storageKey, state.progress));
+  keepProgress(state.progress);
   element("task").hidden = !state.isAtTask;
   element("skip").hidden = state.isAtTask;
   element("restart").hidden = !state.isAtTask;
@@ -90,7 +99,8 @@ function openAddressed() {
   const { course, index } = found;
   const lesson = course.lessons[index];
   storageKey = `lesson/${idOf(course, lesson)}`;
-  const texts = [lesson.file, lesson.name, JSON.stringify(load(storageKey))];
+  progress = load(storageKey);
+  const texts = [lesson.file, lesson.name, JSON.stringify(progress)];
   const problems = program.ccall("course_open_lesson", "string", ["string", "string", "string"], texts);
   showMessage(problems);
   if (problems) return;

@@ -28,11 +28,6 @@ export function showMessage(text) {
   element("content").hidden = text !== "";
 }
 
-/** @param {boolean} isStored */
-export function noteStorage(isStored) {
-  setText("storage", isStored ? "" : "This browser does not store your work, so a reload will lose it.");
-}
-
 /** @returns {Promise<{courses: import("./program").Course[], reference: string, examples: Record<string, string>}>} */
 export const loadCourses = async () => (await fetch("courses.json")).json();
 

@@ -24,7 +24,7 @@ export type TextFunction =
   | "page_clipboard"
   | "page_open_fragment"
   | "page_open_file"
-  | "page_keep_draft"
+  | "page_set_drafts"
   | "page_perform"
   | "page_status"
   | "page_control"
@@ -63,7 +63,7 @@ export interface LessonState {
   isAtTask: boolean;
   test: "none" | "running" | "passed" | "failed";
   feedback: string;
-  progress: object;
+  progress: Record<string, unknown>;
   scenario: string;
   exercise: string;
   submission: string;
@@ -126,7 +126,6 @@ export interface Status {
   digest?: string;
   cursor?: number;
   unsaved?: boolean;
-  isOfCatalogue?: boolean;
   /** Of the stage. */
   sentence?: string;
   /** `area`: left, top, width and height, in the canvas's pixels. */
@@ -139,6 +138,10 @@ export interface Status {
   /** Of a puzzle. */
   solved: boolean;
   openings: number;
+  /** A scenario is being opened, or brought to the screen that its link names. */
+  isOpening: boolean;
+  /** The fragment that opens this screen; empty: there is none. */
+  address: string;
   draft: string;
   earlierDrafts: string[];
 }

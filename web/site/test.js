@@ -1,17 +1,16 @@
 // "Test a lock": a Lua editor, and what `lockstep explore` finds in its script.
 import { Background } from "./background.js";
 import { connectOpening, createEditor, downloadScript, markLine } from "./editor.js";
-import { create, element, loadCourses, noteStorage, setLink, setText, showMessage, viewerAddress } from "./page.js";
+import { create, element, loadCourses, setLink, setText, showMessage, viewerAddress } from "./page.js";
 import { playerOfRun } from "./player.js";
+import { ScriptDrafts } from "./script-drafts.js";
 import { loadSimulator } from "./simulator.js";
-import { load, store } from "./storage.js";
-
-const STORAGE_KEY = "test";
 
 const [program, { reference, examples }] = await Promise.all([loadSimulator(), loadCourses()]);
 const background = new Background();
 const player = playerOfRun(program);
 const editor = createEditor(test);
+const drafts = new ScriptDrafts(editor);
 /** The script that the result is about. @type {string | undefined} */
 let testedScript;
 
@@ -62,28 +61,29 @@ async function test() {
   element("feedback").scrollIntoView({ block: "nearest" });
 }
 
+/** @param {string} notice */
+const noteReplacement = (notice) => setText("notice", element("earlier").hidden ? notice : `${notice} “Earlier draft” brings your script back.`);
+
 /** @param {string} script @param {string} notice */
-function replaceScript(script, notice) {
-  editor.setValue(script);
-  setText("notice", `${notice} Ctrl+Z in the editor brings your script back.`);
+function openScript(script, notice) {
+  drafts.replace(script);
+  noteReplacement(notice);
 }
 
 const menu = /** @type {HTMLSelectElement} */ (element("examples"));
 menu.append(...Object.keys(examples).map((name) => create("option", { value: name }, name)));
 menu.onchange = () => {
-  replaceScript(examples[menu.value], `This is ${menu.value}.`);
+  drafts.showExample(examples[menu.value]);
+  noteReplacement(`This is ${menu.value}.`);
   menu.value = "";
 };
 element("check").onclick = test;
 element("download").onclick = () => downloadScript(editor.getValue(), "lock.lua");
-connectOpening(replaceScript, (notice) => setText("notice", notice));
+connectOpening(openScript, (notice) => setText("notice", notice));
 element("reference").innerHTML = reference;
 showMessage("");
-const { draft } = load(STORAGE_KEY);
-editor.setValue(typeof draft === "string" ? draft : examples["set-nx-px.lua"]);
-editor.clearHistory();
+drafts.open("test", examples["set-nx-px.lua"]);
 editor.on("change", () => {
-  noteStorage(store(STORAGE_KEY, { draft: editor.getValue() }));
   setText("notice", "");
   element("outdated").hidden = testedScript === undefined || testedScript === editor.getValue();
 });

@@ -4,6 +4,7 @@ import { connectInput } from "./input.js";
 import { loadPuzzles } from "./puzzle.js";
 import { loadSimulator } from "./simulator.js";
 import { load, store } from "./storage.js";
+import { Address, connectDrafts } from "./viewer-work.js";
 
 const FRAMES_AFTER_INPUT = 3;
 const UPLOAD_BYTES_MAX = 64 << 20;
@@ -32,8 +33,9 @@ const askedPuzzle = () => puzzles.find(({ id }) => id === settings.get("puzzle")
 /** A restored draft may be of another puzzle than the address names. @param {string | undefined} name */
 const puzzleNamed = (name) => [askedPuzzle(), ...puzzles].find((puzzle) => puzzle && puzzle.name === name);
 let hasStopped = false;
-/** What the address and the stored drafts have caught up with. `home` is the address while there are no edits. */
-const kept = { openings: 0, isFromAddress: true, home: "", draft: "", drafts: /** @type {string[]} */ ([]) };
+const address = new Address();
+/** @type {(status: import("./program").Status) => void} */
+let keepDrafts = () => {};
 
 /** @param {string} text */
 function stop(text) {
@@ -50,33 +52,6 @@ const status = () => JSON.parse(program.ccall("page_status", "string", [], []));
 let framesLeft = 0;
 let isFrameRequested = false;
 let lastFrameTime = performance.now();
-
-/** The address has the present edits, so a reload and Back keep them; local storage has them for a later visit. @param {import("./program").Status} now */
-function keepEdits({ openings, name, isOfCatalogue, draft, earlierDrafts }) {
-  if (openings !== kept.openings) {
-    // A puzzle without moves is its plain address, also after it was reloaded with some.
-    kept.home = name === askedPuzzle()?.name ? "" : kept.isFromAddress ? location.hash : isOfCatalogue ? `#${name}` : "";
-    if (!kept.isFromAddress) history.pushState(null, "", kept.home || location.pathname + location.search);
-    Object.assign(kept, { openings, isFromAddress: false, draft: "" });
-  }
-  const drafts = [...earlierDrafts, draft].filter((line) => line.startsWith("#"));
-  // Browsers limit how often the address may change, and a drag changes it in every frame.
-  if (draft !== kept.draft && !kept.isFromAddress && !document.querySelector("canvas:active")) {
-    try {
-      history.replaceState(null, "", (draft.startsWith("#") ? draft : kept.home) || location.pathname + location.search);
-      kept.draft = draft;
-    } catch {
-      // The limit is reached, as by a held key when stepping by hand. A later frame tries again.
-    }
-  }
-  if (settings.has("embed") || drafts.join() === kept.drafts.join()) return;
-  const ofOtherTabs = storedDrafts().filter((line) => !kept.drafts.includes(line) && !drafts.includes(line));
-  store("viewer", { drafts: [...ofOtherTabs, ...drafts] });
-  kept.drafts = drafts;
-}
-
-/** @returns {string[]} */
-const storedDrafts = () => [load("viewer").drafts].flat().filter((line) => typeof line === "string" && line.startsWith("#"));
 
 const showText = mirrorText(element("text"));
 const showControls = mirrorControls(canvas, element("buttons"), (action, name) => {
@@ -96,7 +71,8 @@ function drawFrame() {
 
   const shown = status();
   const { title, verdict, problems, digest } = shown;
-  keepEdits(shown);
+  address.follow(shown);
+  keepDrafts(shown);
   const puzzle = shown.solved && puzzleNamed(shown.name);
   if (puzzle && !load(puzzle.key).solved) store(puzzle.key, { solved: true });
   showText(shown.text);
@@ -131,7 +107,7 @@ function perform(action, argument = "") {
 function openFragment(fragment) {
   if (/^#s\d+\./.test(fragment)) return location.replace(`choose.html${fragment}`);
   element("notice").textContent = "";
-  kept.isFromAddress = true;
+  address.open();
   const puzzle = fragment === "" && askedPuzzle();
   if (puzzle) program.ccall("page_open_file", null, ["string"], [puzzle.file]);
   else program.ccall("page_open_fragment", null, ["string"], [fragment.slice(0, 1 << 20)]);
@@ -191,7 +167,7 @@ function connectPage() {
   });
   addEventListener("hashchange", () => openFragment(location.hash));
   addEventListener("beforeunload", (event) => {
-    if (!hasStopped && status().unsaved && !status().draft.startsWith("#")) event.preventDefault();
+    if (!hasStopped && status().unsaved && status().address === "") event.preventDefault();
   });
   new ResizeObserver(() => requestFrames()).observe(canvas);
   for (const kind of ["pointerdown", "keydown"]) canvas.addEventListener(kind, () => (element("notice").textContent = ""), { capture: true });
@@ -205,8 +181,7 @@ async function start() {
   program.FS.mkdir(UPLOADS);
   program.FS.chdir(UPLOADS);
   // Without the puzzles, a draft or link still opens, as a plain scenario.
-  if (settings.has("puzzle")) puzzles = await loadPuzzles(program);
-  else if (storedDrafts().length > 0 || /^#v\d+\./.test(location.hash)) puzzles = await loadPuzzles(program).catch(() => []);
+  puzzles = await loadPuzzles(program).catch(() => []);
   if (settings.has("puzzle") && !askedPuzzle()) return stop("This site has no such puzzle.");
   element("message").hidden = true;
   const now = () => {
@@ -216,8 +191,7 @@ async function start() {
   connectInput(canvas, program, { now, soon: requestFrames, isTyping: () => status().typing });
   connectPage();
   if (!settings.has("embed")) canvas.focus();
-  if (!settings.has("embed")) kept.drafts = storedDrafts();
-  for (const line of kept.drafts) if (line !== location.hash) program.ccall("page_keep_draft", null, ["string"], [line]);
+  if (!settings.has("embed")) keepDrafts = connectDrafts(program, status, requestFrames);
   if (matchMedia("(pointer: coarse), (max-width: 500px)").matches) perform("touch.toggle");
   if (settings.has("present")) perform("present.toggle");
   openFragment(location.hash);

@@ -9,7 +9,7 @@ import { chromium } from "playwright-core";
 import sirv from "sirv";
 
 export const root = fileURLToPath(new URL("../..", import.meta.url));
-export const site = join(root, "build/web/site");
+export const site = process.env.LOCKSTEP_SITE ?? join(root, "build/web/site");
 export const native = (...words) =>
   execFileSync(join(root, "build/bin/lockstep"), words, { cwd: root, encoding: "utf8", maxBuffer: 1 << 28 });
 
@@ -35,20 +35,24 @@ export async function startBrowser() {
   });
   /** Errors of any page, and requests to other sites. */
   const faults = [];
+  async function newTab(context) {
+    const page = await context.newPage();
+    page.setDefaultTimeout(120_000);
+    page.on("pageerror", (error) => faults.push(error.stack ?? error.message));
+    page.on("response", (response) => response.status() >= 400 && faults.push(`missing: ${response.url()}`));
+    page.on("request", (request) => {
+      if (!request.url().replace(/^blob:/, "").startsWith(origin)) faults.push(`foreign: ${request.url()}`);
+    });
+    return page;
+  }
   return {
+    newTab,
     origin,
     faults,
     version: browser.version(),
     async newPage(options = {}) {
       const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, ...options });
-      const page = await context.newPage();
-      page.setDefaultTimeout(120_000);
-      page.on("pageerror", (error) => faults.push(error.stack ?? error.message));
-      page.on("response", (response) => response.status() >= 400 && faults.push(`missing: ${response.url()}`));
-      page.on("request", (request) => {
-        if (!request.url().replace(/^blob:/, "").startsWith(origin)) faults.push(`foreign: ${request.url()}`);
-      });
-      return page;
+      return newTab(context);
     },
     async close() {
       await browser.close();
@@ -68,6 +72,18 @@ export class Viewer {
   async open(address) {
     await this.page.goto(address);
     await this.page.waitForFunction(() => globalThis.lockstep !== undefined);
+    return this.settle();
+  }
+
+  async reload() {
+    await this.page.reload();
+    await this.page.waitForFunction(() => globalThis.lockstep !== undefined);
+    return this.settle();
+  }
+
+  /** @param {string} action @param {string} argument */
+  async perform(action, argument = "") {
+    await this.page.evaluate((words) => lockstep.perform(...words), [action, argument]);
     return this.settle();
   }
 

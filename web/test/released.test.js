@@ -23,7 +23,7 @@ for (const release of releases) {
   const entries = (kind) =>
     Object.entries(stored)
       .filter(([key]) => key.startsWith(`lockstep.v1.${kind}/`))
-      .map(([key, text]) => ({ key, id: key.slice(key.indexOf("/") + 1), value: JSON.parse(text) }));
+      .map(([key, text]) => ({ id: key.slice(key.indexOf("/") + 1), value: JSON.parse(text) }));
 
   async function newPage(context) {
     const localStorage = Object.entries(stored).map(([name, value]) => ({ name, value }));
@@ -44,14 +44,14 @@ for (const release of releases) {
   test(`${release}: lessons open where the student left them`, async (context) => {
     const page = await newPage(context);
     assert.ok(entries("lesson").length >= 12);
-    for (const { key, id, value } of entries("lesson")) {
+    for (const { id, value } of entries("lesson")) {
       await page.goto("about:blank");
       await page.goto(`${browser.origin}/lesson.html#${id}`);
       await page.waitForFunction(() => performance.getEntriesByName("first-frame").length > 0);
       assert.equal(await page.locator("#task").isVisible(), value.at_task, id);
       if (value.tested) await page.getByText(value.solved ? "Solved." : "Not yet.", { exact: true }).waitFor();
       // The page has stored what it restored.
-      const now = JSON.parse(await page.evaluate((name) => localStorage.getItem(name), key));
+      const now = await page.evaluate(async (name) => (await import("./storage.js")).load(name), `lesson/${id}`);
       for (const field of Object.keys(value)) assert.deepEqual(now[field], value[field], `${id}: ${field}`);
     }
   });
@@ -72,10 +72,24 @@ for (const release of releases) {
     }
   });
 
+  if (stored["lockstep.v1.test"])
+    test(`${release}: "Test a lock" has its draft`, async (context) => {
+      const page = await newPage(context);
+      await page.goto(`${browser.origin}/test.html`);
+      await page.locator(".cm-keyword").first().waitFor();
+      const script = await page.locator(".CodeMirror").evaluate((it) => it.CodeMirror.getValue());
+      assert.equal(script, JSON.parse(stored["lockstep.v1.test"]).draft);
+    });
+
   test(`${release}: the viewer restores unsaved edits`, async (context) => {
     const viewer = new Viewer(await newPage(context));
     await viewer.open(`${browser.origin}/viewer.html#fencing`);
     const { digest } = JSON.parse(native("run", "overrun", "--with", "/algorithm/ttl=20s", "--with", "/expect={}", "--json"));
     assert.equal((await viewer.click("draft/restore")).digest, digest);
+    for (const link of JSON.parse(stored["lockstep.v1.viewer"]).drafts.slice(0, -1).reverse()) {
+      const restored = await viewer.perform("draft.restore");
+      assert.equal(restored.digest, (await new Viewer(await newPage(context)).open(`${browser.origin}/viewer.html${link}`)).digest);
+      assert.ok(restored.unsaved);
+    }
   });
 }
