@@ -66,8 +66,13 @@ void ExperimentDesk::tell_outcome(Model& model) {
   if (std::exchange(judged_, runner_.results()) == runner_.results() && model.outcome.version == edited_) return;
   model.outcome = {.version = edited_, .is_complete = runner_.is_complete()};
   if (!runner_.is_complete()) return;
-  for (const experiment::Judged& judged : experiment::judge(runner_.results()->report))
-    if (judged.fails(false)) model.outcome.failed.push_back({judged.place, judged.text});
+  using experiment::Judged;
+  for (const Judged& judged : experiment::judge(runner_.results()->report)) {
+    // A bound on a probability says that the runs establish it. Any other expectation stays while it is in doubt.
+    const bool is_false = judged.outcome == Judged::Outcome::failed ||
+                          (judged.outcome == Judged::Outcome::undecided && judged.kind == Judged::Kind::probability);
+    if (is_false && !judged.place.empty()) model.outcome.failed.push_back({judged.place, judged.text});
+  }
 }
 
 /// The runs of a point follow from the plan, so they do not wait for the results.
