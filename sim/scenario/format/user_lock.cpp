@@ -11,7 +11,6 @@
 #include "sim/input/portable_path.hpp"
 #include "sim/scenario/format/json_cursor.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
-#include "sim/scenario/format/outside_files.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep {
@@ -128,24 +127,6 @@ std::optional<LuaSource> embed_lua_file(Json& algorithm, const std::string& base
   return source;
 }
 
-void embed_scripts(Json& scenario, const std::string& base_directory, bool also_from_outside) {
-  const auto embed = [&](Json& algorithm) {
-    const Json& lua = algorithm["lua"];
-    if (also_from_outside || !names_lua_file(lua) || !is_outside_folder(lua.get<std::string>(), base_directory))
-      embed_lua_file(algorithm, base_directory);
-  };
-  for (const std::string& pointer : pointers_to_lua_locks(scenario)) embed(scenario.at(Json::json_pointer(pointer)));
-  const Json::json_pointer variants("/experiment/variants");
-  if (!scenario.contains(variants) || !scenario[variants].is_object()) return;
-  for (Json& variant : scenario[variants]) {
-    if (variant.contains("/algorithm") && has_lua(variant["/algorithm"])) embed(variant["/algorithm"]);
-    if (!variant.contains("/algorithm/lua")) continue;
-    Json lock = {{"lua", variant["/algorithm/lua"]}};
-    embed(lock);
-    for (const auto& [key, value] : lock.items()) variant["/algorithm/" + key] = value;
-  }
-}
-
 }  // namespace
 
 std::optional<Json> with_lua_loaded(const Json& scenario, const std::string& base_directory, Problems& problems) {
@@ -158,11 +139,18 @@ std::optional<Json> with_lua_loaded(const Json& scenario, const std::string& bas
 }
 
 void embed_lua_files(Json& scenario, const std::string& base_directory) {
-  embed_scripts(scenario, base_directory, true);
-}
-
-void embed_lua_files_for_sharing(Json& scenario, const std::string& base_directory) {
-  embed_scripts(scenario, base_directory, false);
+  for (const std::string& pointer : pointers_to_lua_locks(scenario))
+    embed_lua_file(scenario.at(Json::json_pointer(pointer)), base_directory);
+  const Json::json_pointer variants("/experiment/variants");
+  if (!scenario.contains(variants) || !scenario[variants].is_object()) return;
+  for (Json& variant : scenario[variants]) {
+    if (variant.contains("/algorithm") && has_lua(variant["/algorithm"]))
+      embed_lua_file(variant["/algorithm"], base_directory);
+    if (!variant.contains("/algorithm/lua")) continue;
+    Json lock = {{"lua", variant["/algorithm/lua"]}};
+    embed_lua_file(lock, base_directory);
+    for (const auto& [key, value] : lock.items()) variant["/algorithm/" + key] = value;
+  }
 }
 
 void write_lua_as_lines(Json& algorithm) {

@@ -18,8 +18,6 @@ void write_lua_as_lines(Json& algorithm);
 
 /// Puts the text of each Lua file that can be read in the place of its name, so that journals and views do not need it.
 void embed_lua_files(Json& scenario, const std::string& base_directory);
-/// The same, but a file from outside that folder keeps its name: see outside_files.hpp.
-void embed_lua_files_for_sharing(Json& scenario, const std::string& base_directory);
 
 /// Makes {"lua": `lua`} the scenario's lock; a file is first looked for in the working directory.
 /// Of the options it keeps those that the script's row has too.
