@@ -116,10 +116,10 @@ says text "never fired while a client was active"
 status 1 "$lockstep" run idle.json --with "$late" --strict
 says out "late_fault:"
 sweep 1 folder/good.json --with /algorithm/ttl=2s --strict
-sweep 1 gc-pauses --runs 5 --strict
-says text "none was checked"
-status 0 "$lockstep" run folder
-says out "good: A single run ignores"
+sweep 0 gc-pauses --runs 5 --strict
+says text "Expectations"
+status 0 "$lockstep" run folder --json
+says out '"verdict":"held"'
 
 # An error in one variant's lock does not hide the other files' results.
 write error.json '"variants": {"mine": {"/algorithm/lua": ["function acquire() x.y() end", "function release() end"]}}'

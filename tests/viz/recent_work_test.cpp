@@ -1,6 +1,8 @@
 // Drafts and recent files, through the controls.
 #include "tests/viz/author.hpp"
 
+#include <catch2/generators/catch_generators.hpp>
+
 namespace lockstep::viz {
 
 TEST_CASE("recent work: the first screen has each window's draft and the file, which a draft saves to") {
@@ -121,10 +123,11 @@ TEST_CASE("recent work: every way of leaving asks if the draft cannot be kept") 
   CHECK(user.model().screen == Screen::runs);
 }
 
-TEST_CASE("recent work: the drafts of 0.7.0 open whole") {
+TEST_CASE("recent work: the drafts of 0.7.0 and 0.8.0 open whole") {
+  const std::string release = GENERATE("ebdd6373", "b55d6e53");
   enter_authors_folder();
   std::filesystem::create_directory("state");
-  std::filesystem::copy(LOCKSTEP_SOURCE_DIR "/tests/released/ebdd6373/drafts-v1.txt", "state");
+  std::filesystem::copy(LOCKSTEP_SOURCE_DIR "/tests/released/" + release + "/drafts-v1.txt", "state");
   CHECK(Author("").model().earlier_drafts.size() == 4);
   Author user("");
   REQUIRE(user.model().earlier_drafts.size() == 4);
