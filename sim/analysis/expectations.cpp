@@ -88,7 +88,7 @@ std::string_view how_to_exercise(Check check) {
 
 /// The change that would decide it; empty: the caveat does not leave it open.
 std::string remedy_for(const JudgedExpectation& one, const analysis::Caveat& caveat) {
-  const std::optional<CostMetric> cost = one.bound ? cost_metric(one.bound->metric) : std::nullopt;
+  const std::optional<CostMetric> cost = cost_metric(one.bound ? one.bound->metric : "");
   // Beyond the trace, only the costs are measured, and only two holders are noticed.
   if (caveat.kind == CaveatKind::partly_checked) {
     const bool is_covered = cost || (!one.bound && one.checks == analysis::checks_named("mutual_exclusion"));

@@ -20,20 +20,24 @@ bool has_met_single_fault(const Acquisition& holder, const Scenario& scenario, c
 }
 
 /// Indices of acquisitions. Any end interrupts clients that work for ever, so theirs count only if they have
-/// expired, have lasted for half the run, or have met a fault.
+/// expired, have lasted for half the run, or have met a fault, or if no holder has finished yet.
 std::vector<std::size_t> interrupted_holders(const Scenario& scenario, const Run& ended) {
   std::vector<std::size_t> holders;
   const std::span<const Acquisition> all = ended.history.acquisitions();
   const TrueTime end = ended.trace.end();
+  const bool has_any_finished =
+      std::any_of(all.begin(), all.end(), [](const Acquisition& one) { return one.granted && !is_inside_at_end(one); });
   for (std::size_t i = 0; i < all.size(); ++i)
-    if (is_inside_at_end(all[i]) && (all[i].valid_to < end || all[i].granted.at.ns() < end.ns() / 2 ||
-                                     has_met_single_fault(all[i], scenario, ended) || !has_endless_work(scenario)))
+    if (is_inside_at_end(all[i]) &&
+        (!has_any_finished || all[i].valid_to < end || all[i].granted.at.ns() < end.ns() / 2 ||
+         has_met_single_fault(all[i], scenario, ended) || !has_endless_work(scenario)))
       holders.push_back(i);
   return holders;
 }
 
 bool is_about_safety(Check check) {
-  return is_about_data(check) || check == Check::mutual_exclusion || check == Check::lease_overlap;
+  return is_about_data(check) || check == Check::mutual_exclusion || check == Check::lease_overlap ||
+         check == Check::ran_twice;
 }
 
 /// The numbers of the checks that the run violates up to that fact.

@@ -58,6 +58,7 @@ one_digest() {
   rm -rf copies
   mkdir copies
   two_workers 3 '{"name": "redlock", "ttl": "1s", "retry_delay": "300ms"}' | sed '1a\
+  "expect": {"caveats": ["no_expectation"]},\
   "faults": [{"at": "50ms", "pause": "alice", "for": "2s"}, {"at": "150ms", "crash": "n1", "for": "300ms"}],' >faulty.json
   copies=$(quick_or_full 6 "$2")
   for copy in $(seq "$copies"); do cp faulty.json "copies/$copy.json"; done

@@ -116,8 +116,8 @@ says text "never fired while a client was active"
 status 1 "$lockstep" run idle.json --with "$late" --strict
 says out "late_fault:"
 sweep 1 folder/good.json --with /algorithm/ttl=2s --strict
-sweep 0 gc-pauses --runs 5 --strict
-says text "Expectations"
+sweep 0 gc-pauses --runs 5 --strict --json
+says text '"verdict":"held"'
 status 0 "$lockstep" run folder --json
 says out '"verdict":"held"'
 

@@ -161,3 +161,20 @@ pair share 1s 100ms '"faults": [{"at": "50ms", "pause": "alice", "for": "5s", "p
 status 0 "$lockstep" sweep share.json --out share.csv
 step grep -E 'Two holders: 98\.[1-9] % of runs' out
 step grep -E ',raft_safety,0,0,,,,.*,false,' share.csv
+
+# In some runs the pause outlasts the run, and the update is lost only after it.
+late='"faults": [{"at": "200ms", "pause": "alice", "for": {"exponential": "40s"}}]'
+pair late-share 60s 1s "$late"', "expect": {"probability": {"lost_update": "< 5%"}}'
+verdict 2 late-share.json
+verdict 1 late-share.json --with "/duration=$(sed 's/.*Use a duration of \([^.]*\)\..*/\1/' words)"
+pair late-never 60s 1s "$late"', "expect": {"never": ["lost_update"]}'
+status 1 "$lockstep" sweep late-never.json --runs 40
+# No job finishes within the default duration.
+for check in ran_twice two_holders; do
+  echo '{"algorithm": {"name": "set-token", "ttl": "5min"}, "jobs": {"every": "30s", "takes": "10min", "polls": "10s"},
+         "expect": {"never": ["'$check'"]}}' >long-jobs.json
+  verdict 1 long-jobs.json
+  verdict 0 long-jobs.json --with /algorithm/ttl=11min
+done
+# An expectation on the command line is judged too.
+status 1 "$lockstep" sweep shows.json --runs 2 --with '/expect/numbers={"acquire_latency.max": "< 1us"}'

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "sim/analysis/caveats.hpp"
+#include "sim/input/units.hpp"
 #include "sim/scenario/program_name.hpp"
 #include "sim/sweep/engine/crew.hpp"
 #include "sim/sweep/engine/figures.hpp"
@@ -67,7 +68,15 @@ std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, con
           fmt::format("{} {}", is_below ? "below" : "above", short_number(is_below ? bounds.high : bounds.low));
     }
     const SweepReport report = report_of(plan, points, schedule, "");
-    if (const std::string gap = report.verdict(0).reason; !gap.empty() && one.held())
+    const AfterEnd& late = result.tally.after_end;
+    if (one.held() && decide(expectation.claim, check.runs + late.of(plan.hit), result.tally.runs) != Decision::yes) {
+      one.outcome = undecided;
+      one.found = fmt::format("found in {} of {} runs, but in {} more after their end", check.runs, result.tally.runs,
+                              late.of(plan.hit));
+      one.remedy = "Use a duration of " + format_duration(Duration(static_cast<std::int64_t>(late.length_ns)));
+      one.caveat = {CaveatKind::ends_too_soon};
+      one.is_intended = analysis::is_declared(scenario.expect, CaveatKind::ends_too_soon);
+    } else if (const std::string gap = report.verdict(0).reason; !gap.empty() && one.held())
       set_not_exercised(one, gap, scenario.expect);
     else if (!gap.empty())
       one.found += ", but " + gap;

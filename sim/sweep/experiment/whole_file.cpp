@@ -51,12 +51,18 @@ void add_many_runs(Summary& summary, const Scenario& scenario, const ManyRuns& a
 
 void add_own_run(SweepReport& report, std::size_t jobs, const std::function<bool()>& is_interrupted) {
   const SweepPlan& plan = report.plan;
-  const Json expect = plan.scenario.value("expect", Json::object());
+  // The user has asked about the changed scenario.
+  const bool is_asked = std::any_of(plan.changes.begin(), plan.changes.end(), [](const Change& one) {
+    return one.pointer.starts_with("/expect") && !one.pointer.starts_with("/expect/caveats");
+  });
+  Json values = plan.scenario;
+  if (is_asked && plan.is_experiment())
+    for (const Change& change : plan.changes) make_change(change, values);
+  const Json expect = values.value("expect", Json::object());
   if (expect.size() == expect.count("caveats") || is_interrupted()) return;
   // The stored runs of another version, and the runs of a changed scenario, are not about today's run of the file.
-  const bool is_as_written = plan.changes.empty() && report.provenance.empty();
-  const ReadResult read =
-      is_as_written ? read_scenario_json(plan.scenario, plan.file, plan.base_directory) : ReadResult();
+  const bool is_as_written = (plan.changes.empty() || is_asked) && report.provenance.empty();
+  const ReadResult read = is_as_written ? read_scenario_json(values, plan.file, plan.base_directory) : ReadResult();
   // Journals can be merged where their lock's program is missing.
   const bool lacks_lock = read.scenario && read.scenario->algorithm.name == command_algorithm && lock_command().empty();
   if (!read.scenario || lacks_lock) {
