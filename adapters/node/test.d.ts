@@ -75,6 +75,8 @@ export interface ExploreOptions {
   /** Patterns of keys that are not held to a lock's obligations. */
   ignoreLocks?: string[];
   seed?: number;
+  /** What the test knowingly leaves untested. Otherwise each of these leaves it without a verdict. */
+  caveats?: ("untried_races" | "no_writes" | "late_recovery")[];
   /** Packages that keep no state. Like the Redis clients, they are evaluated once for all processes. */
   shared?: string[];
   /** Whether the processes run the test file's hooks before the test. By default they do in Vitest and Jest, but not in node:test. */

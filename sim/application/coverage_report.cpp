@@ -180,37 +180,54 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   return text;
 }
 
-std::vector<std::string> doubts_about_pass(const Test& test, const Coverage& coverage, const std::string& limit) {
+std::string late_pass_warning(const Coverage& coverage) {
+  const std::optional<ExcusedFailure>& excused = coverage.excused;
+  if (!excused) return "";
+  return fmt::format(
+      "This test passed, but in {} the final check failed and only held later: it failed when daemons ran for {} ({}), "
+      "and held with {}. Other runs may have failed differently. Unless a later write only hides that, set the option "
+      "duration to the time that a recovery may take.",
+      counted(coverage.excused_runs, "run"), length_text(excused->fails_with),
+      abbreviated(excused->failure.message, 120), length_text(excused->holds_with));
+}
+
+std::string doubts_about_pass(const Test& test, const Coverage& coverage, const std::string& limit) {
   std::vector<std::string> doubts;
+  std::set<Caveat> undeclared;
+  const auto add = [&](Caveat caveat, std::string text) {
+    if (test.declared_caveats.contains(caveat)) return;
+    doubts.push_back(doubts.empty() ? std::move(text) : "Also, " + text);
+    undeclared.insert(caveat);
+  };
   if (!coverage.is_complete[Coverage::reordered])
-    doubts.push_back(
-        fmt::format("This test passed, but {} ended the search before each single reordering was tried.", limit));
+    add(Caveat::untried_races, fmt::format("{} ended the search after {}, before each single reordering was tried.",
+                                           limit, counted(coverage.all_runs(), "run")));
   if (!coverage.has_write)
-    doubts.emplace_back("This test passed, but no process wrote anything in any run. Does the code swallow an error?");
-  if (const std::optional<ExcusedFailure>& excused = coverage.excused)
-    doubts.push_back(
-        fmt::format("This test passed, but in {} the final check failed and only held later: it failed when daemons "
-                    "ran for {} ({}), and held with {}. "
-                    "Other runs may have failed differently. Unless a later write only hides that, set the option "
-                    "duration to the time that a recovery may take.",
-                    counted(coverage.excused_runs, "run"), length_text(excused->fails_with),
-                    abbreviated(excused->failure.message, 120), length_text(excused->holds_with)));
+    add(Caveat::no_writes, "no process wrote anything in any run. Does the code swallow an error?");
   if (coverage.omits_delayed_work)
-    doubts.emplace_back(
-        "This test passed, but its runs end before the daemons have done their delayed work. Set the option duration.");
-  if (!coverage.lease.is_complete)
-    doubts.emplace_back(
-        "This test passed, but the time to recover from a crash could not be measured after each write.");
+    add(Caveat::late_recovery,
+        "the runs end before the daemons have done their delayed work. Set the option duration.");
+  if (!coverage.lease.is_complete && !test.has_own_duration)
+    add(Caveat::late_recovery,
+        "the time to recover from a crash could not be measured after each write. Set the option duration.");
   if (test.lease < coverage.lease.length && !test.has_own_duration)
-    doubts.push_back(fmt::format(
-        "This test passed, but its runs end before a recovery of up to {}, since its assertions depend on time.",
-        length_text(coverage.lease.length)));
+    add(Caveat::late_recovery,
+        fmt::format(
+            "the runs end before a recovery of up to {}, since the test's assertions depend on time. Record the "
+            "effect with a recorder, or set the option duration.",
+            length_text(coverage.lease.length)));
   if (coverage.failing_duration && !test.has_own_duration)
-    doubts.push_back(fmt::format(
-        "This test passed, but with a duration of {} it fails without any fault ({}). If that is no bug, set the "
-        "option duration.",
-        length_text(coverage.failing_duration->duration), abbreviated(coverage.failing_duration->message, 120)));
-  return doubts;
+    add(Caveat::late_recovery,
+        fmt::format("with a duration of {} the test fails without any fault ({}). If that is no bug, set the option "
+                    "duration.",
+                    length_text(coverage.failing_duration->duration),
+                    abbreviated(coverage.failing_duration->message, 120)));
+  if (doubts.empty()) return "";
+  std::vector<std::string_view> names;
+  names.reserve(undeclared.size());
+  for (const Caveat caveat : undeclared) names.push_back(caveat_names[static_cast<std::size_t>(caveat)]);
+  return fmt::format(R"({} If the test means this, list "{}" in the option caveats.)", fmt::join(doubts, " "),
+                     fmt::join(names, R"(" and ")"));
 }
 
 }  // namespace lockstep::application

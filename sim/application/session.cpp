@@ -246,20 +246,21 @@ class Exploration {
             ? (test_.budget ? "the budget of " + length_text(*test_.budget) : "the default budget")
             : "the limit on a run's steps";
     const std::string runs = counted(coverage_.all_runs(), "run");
+    const std::string doubts = has_verdict ? doubts_about_pass(test_, coverage_, limit) : "";
     const std::string answer =
-        !has_verdict ? fmt::format("No verdict: {} ended the search after {}, before each single fault was tried.{}",
-                                   limit, runs,
-                                   coverage_.all_runs() < test_.max_runs
-                                       ? ""
-                                       : fmt::format(" That needs {} runs.",
-                                                     1 + coverage_.runs[Coverage::single] + coverage_.untried_faults))
+        !doubts.empty() ? "No verdict: " + doubts
+        : !has_verdict  ? fmt::format("No verdict: {} ended the search after {}, before each single fault was tried.{}",
+                                      limit, runs,
+                                     coverage_.all_runs() < test_.max_runs
+                                          ? ""
+                                          : fmt::format(" That needs {} runs.",
+                                                        1 + coverage_.runs[Coverage::single] + coverage_.untried_faults))
         : coverage_.is_all_complete() ? fmt::format("No failure in {}, which are all that were planned.", runs)
                                       : fmt::format("No failure in {}, but {} ended the search.", runs, limit);
-    Json result = verdict(has_verdict ? "passed" : "error",
+    Json result = verdict(has_verdict && doubts.empty() ? "passed" : "error",
                           answer + coverage_report(subject_, plain, coverage_, inspection_.unseen(), time_text()));
-    if (has_verdict)
-      for (const std::string& doubt : doubts_about_pass(test_, coverage_, limit))
-        result["warnings"].push_back({{"at", place_of_test(plain)}, {"message", doubt}});
+    if (const std::string warning = late_pass_warning(coverage_); has_verdict && !warning.empty())
+      result["warnings"].push_back({{"at", place_of_test(plain)}, {"message", warning}});
     if (plain.rejected_statement != none)
       if (const Step& step = plain.steps[plain.rejected_statement]; !step.place.empty())
         result["warnings"].push_back(

@@ -86,9 +86,20 @@ class TestReader {
       for (const Json& pattern : value)
         pattern.is_string() ? test_.ignored_locks.push_back(pattern)
                             : expected(test_.option_name(name), "patterns of keys", pattern);
+    } else if (name == "caveats") {
+      for (const Json& caveat : value) read_caveat(caveat);
     } else {
       problems_.push_back(fmt::format("explore has no option {}", quote(name)));
     }
+  }
+
+  void read_caveat(const Json& name) {
+    for (std::size_t i = 0; i < caveat_names.size(); ++i)
+      if (name == caveat_names[i]) {
+        test_.declared_caveats.insert(static_cast<Caveat>(i));
+        return;
+      }
+    expected("caveats", fmt::format("any of {}", fmt::join(caveat_names, ", ")), name);
   }
 
   void read_menu(const Json& menu) {

@@ -1,9 +1,11 @@
 // An application test, as its setup declares it: docs/reference/application-tests.md.
 #pragma once
 
+#include <array>
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 
 #include "sim/application/postgres/sql_session.hpp"
 #include "sim/application/schedule.hpp"
@@ -51,6 +53,10 @@ struct InitialData {
   std::shared_ptr<postgres::Snapshot> database{};               ///< valid while the setup waits in `explore`
 };
 
+/// What keeps a search without a failure from being a pass, unless the test declares it.
+enum class Caveat : std::uint8_t { untried_races, no_writes, late_recovery };
+inline constexpr std::array<std::string_view, 3> caveat_names = {"untried_races", "no_writes", "late_recovery"};
+
 struct Test {
   std::string name, file, replay_command, confirm_command;
   std::vector<ProcessSpec> processes;
@@ -67,6 +73,7 @@ struct Test {
   std::optional<Duration> budget;
   std::uint64_t max_runs = UINT64_MAX, seed = 1;
   std::vector<std::string> ignored_locks;
+  std::set<Caveat> declared_caveats;
   bool has_camel_case = false;
 
   /// As the test's language spells it: max_runs or maxRuns.

@@ -6,7 +6,7 @@ import random
 import time
 
 import pytest
-from lockstep_pytest import Failure
+from lockstep_pytest import Failure, NoVerdict
 
 LEASES = [random.Random(seed).randrange(40, 200 * 8 ** (seed % 3))
           for seed in range(6 if "LOCKSTEP_COSTLY" in os.environ else 1)]
@@ -116,7 +116,7 @@ def test_daemon_that_fails_later_ends_the_look_ahead(sim):
         raise KeyError("no job")
 
     sim.processes(worker, daemon=True, restart=1)
-    assert "at 1 write, not complete" in words(sim.explore("crash", max_runs=8))
+    assert "at 1 write, not complete" in words(sim.explore("crash", max_runs=8, caveats=["late_recovery"]))
 
 
 @costly
@@ -157,7 +157,9 @@ def test_check_that_more_time_fails(sim):
 
     sim.processes(ticker, daemon=True)
     sim.at_end(lambda: int(sim.redis.get("ticks")) <= 4)
-    assert "With a duration of 20 s, the test fails" in words(sim.explore("", max_runs=2))
+    with pytest.raises(NoVerdict, match="with a duration of 20 s the test fails"):
+        sim.explore("", max_runs=2)
+    assert "No failure" in words(sim.explore("", max_runs=2, duration=10))
 
 
 @costly
@@ -179,7 +181,7 @@ def test_run_does_not_outlast_the_evidence(sim):
     queue(sim, 900, poll=2, restart=1)
     sim.redis.set("count", 0, ex=600)
     sim.at_end(lambda: int(sim.redis.get("count") or 0) == 0)
-    assert "cannot wait for that" in words(sim.explore("crash", max_runs=15))
+    assert "cannot wait for that" in words(sim.explore("crash", max_runs=15, caveats=["late_recovery"]))
 
 
 def test_race_between_ids_from_the_clock(sim):

@@ -85,6 +85,16 @@ def test_nothing_exercised(sim):
         sim.explore()
 
 
+@pytest.mark.parametrize("caveat, command, max_runs", [("untried_races", "incr", 1), ("no_writes", "get", None)])
+def test_caveat_must_be_declared(sim, caveat, command, max_runs):
+    sim.processes(getattr(sim.redis, command), "n", count=2)
+    with pytest.raises(NoVerdict, match=f'list "{caveat}" in the option caveats'):
+        sim.explore("", max_runs=max_runs)
+    assert "No failure" in sim.explore("", max_runs=max_runs, caveats=[caveat]).report
+    with pytest.raises(NoVerdict, match="caveats: expected any of"):
+        sim.explore("", caveats=[caveat[1:]])
+
+
 @pytest.mark.parametrize("optional", [False, True])
 def test_job_that_never_runs(sim, optional):
     mail = sim.recorder(optional=optional)

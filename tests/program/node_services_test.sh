@@ -23,7 +23,7 @@ says out "a real connection is used in the test's body"
 if [ -n "${LOCKSTEP_EXHAUSTIVE:-}" ]; then
   for runtime in oldest newest; do status 0 "$runtimes/node-$runtime/bin/node" --test http.js postgres.js idioms.js; done
 else
-  sed -i 's/explore({ faults: "[^"]*"/&, ...(version === "fixed" \&\& { faults: "", maxRuns: 5 })/' test/*
+  sed -i 's/explore({ faults: "[^"]*"/&, ...(version === "fixed" \&\& { faults: "", maxRuns: 5, caveats: ["untried_races"] })/' test/*
 fi
 
 status 1 node_test test/wallet.test.js

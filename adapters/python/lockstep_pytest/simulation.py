@@ -140,11 +140,12 @@ class Simulation:
 
     def explore(self, faults: str | None = None, *, max_faults: int | None = None, duration: Length | None = None,
                 timeout: Length | None = None, budget: Length | None = None, max_runs: int | None = None,
-                ignore_locks: Sequence[str] = (), seed: int | None = None) -> Result:
+                ignore_locks: Sequence[str] = (), seed: int | None = None, caveats: Sequence[str] = ()) -> Result:
         """Raises Failure or NoVerdict."""
         __tracebackhide__ = True
         options = {"faults": faults, "max_faults": max_faults, "duration": duration, "timeout": timeout,
-                   "budget": budget, "max_runs": max_runs, "ignore_locks": ignore_locks, "seed": seed}
+                   "budget": budget, "max_runs": max_runs, "ignore_locks": ignore_locks, "seed": seed,
+                   "caveats": caveats or None}
         declared = {"groups": self._groups, "recorders": list(self._recorders.values()), "options": options}
         result = self._child.explore(_plain(declared), self._functions, self._checks, self._handlers, sys._getframe(1))
         if result["outcome"] != "passed":

@@ -14,7 +14,7 @@ def test_migrated(sim: Simulation, db: None, turn: str) -> None:
     Product.objects.create(stock=random.randrange(1000, 10**9))
     assert len({product.stock for product in Product.objects.all()}) == 2 and sim.redis.get("migrated") == "yes"
     sim.processes(lambda: list(Product.objects.all()))
-    print("digest", sim.explore("", max_runs=2).digest)
+    print("digest", sim.explore("", max_runs=2, caveats=["no_writes"]).digest)
 
 
 @pytest.mark.usefixtures("sim")

@@ -16,4 +16,4 @@ def test_same_results(sim):
     def check():
         assert {name: json.loads(result) for name, result in results.calls} == outside
 
-    sim.explore("", max_runs=1, budget="10min")
+    sim.explore("", max_runs=1, budget="10min", caveats=["untried_races"])

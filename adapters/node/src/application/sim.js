@@ -132,7 +132,7 @@ class Sim {
   /** @param {import("../../test").ExploreOptions} options */
   explore(options = {}) {
     const durations = ["duration", "timeout", "budget"];
-    this.#validate("explore", options, ["faults", "maxFaults", ...durations, "maxRuns", "ignoreLocks", "seed", "shared", "hooks"]);
+    this.#validate("explore", options, ["faults", "maxFaults", ...durations, "maxRuns", "ignoreLocks", "seed", "caveats", "shared", "hooks"]);
     const { shared = [], hooks, ...others } = options;
     if (typeof (hooks ?? false) !== "boolean") this.#host.refuse("the option hooks is true or false");
     if (!Array.isArray(shared)) this.#host.refuse("the option shared is an array of package names");

@@ -48,7 +48,7 @@ test("only exit code 0 is a normal end", async (sim) => {
     await sim.redis.get("a");
     process.exit(0);
   });
-  assert.equal((await sim.explore(races)).complete, true);
+  assert.equal((await sim.explore({ ...races, caveats: ["no_writes"] })).complete, true);
   sim.processes(() => process.exit(3));
   await fails(sim.explore(races), "exited with code 3");
 });

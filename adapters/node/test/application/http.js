@@ -6,7 +6,7 @@ const { once } = require("node:events");
 const { json } = require("node:stream/consumers");
 const { BankApi, exhaustive, fails, isRefused, marked } = require("./support");
 
-const few = { faults: "", maxRuns: 3 };
+const few = { faults: "", maxRuns: 3, caveats: ["untried_races"] };
 const url = "https://bank.invalid/charges";
 const pay = async (body) => (await fetch(url, { method: "POST", headers: { "Idempotency-Key": "a" }, body })).text();
 

@@ -12,7 +12,7 @@ const { pipeline } = require("node:stream/promises");
 const { before, beforeEach, describe } = require("node:test");
 const { exhaustive, fails, isRefused, marked } = require("./support");
 
-const few = { faults: "", maxRuns: 4 };
+const few = { faults: "", maxRuns: 4, caveats: ["untried_races"] };
 
 test("temporary files and logs are private, and gone after the run", async (sim) => {
   async function work() {

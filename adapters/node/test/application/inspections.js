@@ -92,6 +92,6 @@ test("a cache, concurrent assertions, the clock and random numbers stop nothing"
     await Promise.all([prices.get().then((price) => assert.equal(price, "5")), sim.redis.exists("price").then((n) => assert.ok(n))]);
     assert.ok(Math.random() < (await sim.redis.pttl("price")) && Date.now() > 0);
   });
-  const { warnings } = await sim.explore(few);
-  assert.deepEqual(warnings.map(({ message }) => message.includes("no process wrote anything")), [true]);
+  const { warnings } = await sim.explore({ ...few, caveats: ["no_writes", "untried_races"] });
+  assert.deepEqual(warnings, []);
 });
