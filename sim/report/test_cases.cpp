@@ -62,8 +62,12 @@ void add_verdict(const analysis::TestVerdict& verdict, Json& line) {
   line["verdict"] =
       verdict.expects_nothing && verdict.result == TestResult::held ? Json() : Json(name_of(verdict.result));
   line["not_tested"] = Json::array();
-  for (const TestCase& one : verdict.cases)
+  for (const TestCase& one : verdict.cases) {
     if (one.status == TestCase::Status::not_tested) line["not_tested"].push_back(one.line());
+    // This one follows from the verdict, so no run has it.
+    if (!one.declarations.empty() && one.declarations.front().kind == CaveatKind::unexpected_violation)
+      line["caveats"].push_back(json_of_caveats({{.kind = CaveatKind::unexpected_violation, .text = one.message}})[0]);
+  }
   line["ok"] = verdict.result == TestResult::held;
 }
 

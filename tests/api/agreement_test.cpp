@@ -66,7 +66,10 @@ CaveatNames require_agreement(const Json& file) {
   const bool is_violated = !single.line.at("first_violation").is_null();
   const bool is_as_expected = printed_for(file, {"run", "--seed", std::to_string(seed)}).status == 0;
 
-  const Printed sweep = printed_for(file, {"sweep", "--strict"});
+  // A sweep would also judge the file's own run, which has another seed.
+  Json experiment = file;
+  experiment["expect"] = {{"caveats", file.at("expect").value("caveats", Json::array())}};
+  const Printed sweep = printed_for(experiment, {"sweep", "--strict"});
   CaveatNames of_sweep = names_in(sweep.line.at("caveats"));
   if (const Json& never = sweep.line.at("expectations").at(0);
       never.at("result") == "not exercised" && never.at("intended") == false)
@@ -80,12 +83,14 @@ CaveatNames require_agreement(const Json& file) {
   CHECK(names_in(run.caveats) == caveats);
   CHECK(run.meets_expectations == is_as_expected);
   CHECK(run.passed == !is_violated);
-  const SweepResult swept = simulation.sweep({.runs = 1, .jobs = 1});
+  const SweepResult swept = Simulation::parse(experiment.dump()).sweep({.runs = 1, .jobs = 1});
   CHECK(names_in(swept.caveats) == caveats);
-  CHECK(swept.meets_expectations == (printed_for(file, {"sweep"}).status == 0));
+  CHECK(swept.meets_expectations == (printed_for(experiment, {"sweep"}).status == 0));
 
   const picture::RecordingPtr shown = picture::record(simulation.scenario(), {.seed = seed});
-  CHECK(names_in(json_of_caveats(shown->caveats())) == caveats);
+  CaveatNames of_run = caveats;
+  of_run.erase("unexpected_violation");  // the viewer shows each violation
+  CHECK(names_in(json_of_caveats(shown->caveats())) == of_run);
   CHECK(shown->conclusion == single.line.at("conclusion").get<std::string>());
   return caveats;
 }

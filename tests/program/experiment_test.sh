@@ -129,15 +129,15 @@ says text "1 of 2 experiments as expected"
 
 write folder/vacuous.json '"variants": {"alone": {"/clients/bob": null}, "late": {"/faults/0/when/nth": 2}},
   "expect": {"never": ["mutual_exclusion"]}'
-sweep 0 folder --junit lax.xml
-says text "2 of 2 experiments as expected, 1 with a caveat"
-says text "alone: never two holders: not exercised"
+sweep 2 folder --junit lax.xml
+says text "1 of 2 experiments as expected, 1 not tested"
+says text "alone: never two holders was not exercised"
 says text "With late: the fault /faults/0 never fired"
-[ "$(grep -c '<skipped' lax.xml)" -eq 2 ] || fail "expected two skipped cases"
+[ "$(grep -c '<skipped' lax.xml) $(grep -c '<error' lax.xml)" = '1 1' ] || fail "expected a skipped case and an error"
 sweep 1 folder --strict --junit strict.xml
 [ "$(grep -c '<failure' strict.xml)" -eq 2 ] || fail "expected two failures"
 if [ "${LOCKSTEP_HAS_MPI:-}" = 1 ] && command -v mpirun >/dev/null && ! is_quick; then
-  sweep 0 folder --json --runs 2000
+  sweep 2 folder --json --runs 2000
   OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 mpirun --oversubscribe -n 3 "$lockstep" sweep folder --json \
     --runs 2000 </dev/null | cmp - out || fail "three ranks differ"
 fi

@@ -171,7 +171,7 @@ pair late-never 60s 1s "$late"', "expect": {"never": ["lost_update"]}'
 status 1 "$lockstep" sweep late-never.json --runs 40
 # No job finishes within the default duration.
 for check in ran_twice two_holders; do
-  echo '{"algorithm": {"name": "set-token", "ttl": "5min"}, "jobs": {"every": "30s", "takes": "10min", "polls": "10s"},
+  echo '{"algorithm": {"name": "set-token", "ttl": "5min"}, "jobs": {"rate": "6/min", "takes": "10min", "polls": "10s"},
          "expect": {"never": ["'$check'"]}}' >long-jobs.json
   verdict 1 long-jobs.json
   verdict 0 long-jobs.json --with /algorithm/ttl=11min

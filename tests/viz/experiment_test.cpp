@@ -130,21 +130,24 @@ TEST_CASE("experiments that random clicks make show the numbers of lockstep swee
 }
 
 TEST_CASE("an experiment whose fault never fires says first that it was not tested, as sweep does") {
-  for (const std::string at : {"30s", "50s"}) {
+  for (const int nth : {1, 500}) {
     Json file = authors_experiment();
-    file["faults"] = {{{"at", at}, {"crash", "n1"}, {"for", "1s"}}};
+    file["faults"] = {
+        {{"when", {{"client", "w-1"}, {"acquired", "job"}, {"nth", nth}}}, {"crash", "n1"}, {"for", "1s"}}};
     file["experiment"] = {{"runs", 4}, {"expect", {{"never", {"two_holders"}}}}};
     Researcher user;
     user.open_values(file, "untested.json");
-    CHECK(user.shows("experiment/not-tested") == (at == "50s"));
-    CHECK(printed_json({"sweep", artefact("untested.json")}).at(0)["ok"] == (at == "30s"));
+    CHECK(user.shows("experiment/not-tested") == (nth > 1));
+    CHECK(printed_json({"sweep", artefact("untested.json")}).at(0)["ok"] == (nth == 1));
   }
 }
 
 TEST_CASE("a cell leads to a violating seed under each variant, to one of those runs, and back") {
   for (const int width : {1366, 390}) {
     Researcher user("", width);
-    user.open_values(authors_experiment(), "cells.json");
+    Json file = authors_experiment();
+    file["experiment"]["variants"]["Redlock"]["expect"] = {{"never", {"two_holders"}}};
+    user.open_values(file, "cells.json");
     const Model& model = user.model();
     CHECK(user.shows("experiment/expectation/failed"));
     CHECK_FALSE(user.shows("experiment/expectation/held"));

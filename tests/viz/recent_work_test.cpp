@@ -1,6 +1,10 @@
 // Drafts and recent files, through the controls.
 #include "tests/viz/author.hpp"
 
+#include <fstream>
+#include <sstream>
+
+#include <boost/algorithm/string/replace.hpp>
 #include <catch2/generators/catch_generators.hpp>
 
 namespace lockstep::viz {
@@ -127,7 +131,11 @@ TEST_CASE("recent work: the drafts of 0.7.0 and 0.8.0 open whole") {
   const std::string release = GENERATE("ebdd6373", "b55d6e53");
   enter_authors_folder();
   std::filesystem::create_directory("state");
-  std::filesystem::copy(LOCKSTEP_SOURCE_DIR "/tests/released/" + release + "/drafts-v1.txt", "state");
+  // From 0.8.0 on a draft names its file, beside which a puzzle has its fixes.
+  std::stringstream drafts;
+  drafts << std::ifstream(LOCKSTEP_SOURCE_DIR "/tests/released/" + release + "/drafts-v1.txt").rdbuf();
+  std::ofstream("state/drafts-v1.txt") << boost::replace_all_copy(drafts.str(), "/recorded/viewer",
+                                                                  LOCKSTEP_SOURCE_DIR "/courses/locks/puzzles");
   CHECK(Author("").model().earlier_drafts.size() == 4);
   Author user("");
   REQUIRE(user.model().earlier_drafts.size() == 4);

@@ -200,13 +200,13 @@ std::string sweep_jsonl(const SweepReport& report) {
     line["digest"] = to_hex(point.digest);
     if (report.plan.is_experiment()) add_experiment(report, i, line);
     add_expectations(i, judged, line);
-    add_verdict(verdict, line);
     if (const std::optional<std::size_t> baseline = baselines[i]; baseline && !point.numbers.empty()) {
       line["baseline"] = report.points[*baseline].variant;
       for (std::size_t q = 0; q < point.numbers.size(); ++q)
         if (!at.questions[q].bound) line["differences"][at.questions[q].text] = json_of_pooled(experiment::difference_between(report, i, *baseline, q));
     }
     line["caveats"] = json_of_caveats(by_point[i]);
+    add_verdict(verdict, line);
     if (!report.provenance.empty()) line["provenance"] = report.provenance;
     text += compact_text(line) + "\n";
   }
