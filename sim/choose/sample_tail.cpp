@@ -46,7 +46,7 @@ std::string sample_doubt(const JobSystem& system, const Option& option) {
         format_duration(rounded_down(std::max<Duration>(2 * observed->back(), 2ms))));
   };
   const bool overruns = can_overrun(option);
-  const std::string of_jobs = overruns ? doubt("takes", "jobs", system.takes, option.ttl, system.jobs_a_month()) : "";
+  std::string of_jobs = overruns ? doubt("takes", "jobs", system.takes, option.ttl, system.jobs_a_month()) : "";
   if (!of_jobs.empty() || system.pauses == never_happens) return of_jobs;
   // Only the pauses of a holder matter, and a usual one has used a part of its TTL by then.
   const double held = system.shape == Workload::leader ? 1 : ratio(system.takes.expected(), system.jobs);

@@ -14,8 +14,8 @@ struct TwoPermits : HistoryBuilder {
   ProcessId alice = client("alice"), bob = client("bob");
   Resource pool = resource("pool");
 
-  TwoPermits& at(Duration time) {
-    HistoryBuilder::at(time);
+  TwoPermits& then_at(Duration time) {
+    at(time);
     return *this;
   }
   AcquisitionId ask(ProcessId who) { return acquire(who, pool, 1); }
@@ -34,8 +34,8 @@ TEST_CASE("holders of all permits that wait for another are deadlocked", "[check
   TwoPermits story;
   story.take(story.alice);
   story.take(story.bob);
-  story.at(1s).ask(story.alice);
-  story.at(2s).ask(story.bob);
+  story.then_at(1s).ask(story.alice);
+  story.then_at(2s).ask(story.bob);
   const std::vector<Violation> found = story.deadlocks();
   REQUIRE(found.size() == 1);
   CHECK(found[0].text ==
@@ -50,14 +50,14 @@ TEST_CASE("a wait for a permit that can still come is no deadlock", "[check][dea
   SECTION("a holder works") { story.take(story.bob); }
   SECTION("a permit has expired") {
     story.take(story.bob, 1s);
-    story.at(2s).ask(story.bob);
+    story.then_at(2s).ask(story.bob);
   }
   SECTION("the semaphore is reentrant") {
     story.take(story.alice);
-    story.at(1s).take(story.alice);
+    story.then_at(1s).take(story.alice);
     story.at(2s).crash(story.alice);
   }
-  story.at(3s).ask(story.alice);
+  story.then_at(3s).ask(story.alice);
   CHECK(story.deadlocks().empty());
 }
 

@@ -44,7 +44,7 @@ std::optional<std::string> with_scenario(const Exercise& exercise, Json view, co
 /// A view that replaces the whole scenario may be older than the file.
 bool goes_on_from(const Exercise& exercise, const Json& view, const HandedFile& scenario, const Json& settings) {
   if (view["scenario"].is_object()) return settings_in(exercise, compact_text(view["scenario"])) == settings;
-  return names_scenario(view, scenario) && view["overrides"].front()["path"] != "";
+  return names_scenario(view, scenario) && view["overrides"].front()["path"] != Json("");
 }
 
 }  // namespace
