@@ -63,6 +63,7 @@ done
 
 # A reader that leaves early does not cost the files.
 mkfifo out.pipe
+# shellcheck disable=SC2094 # it is opened for reading only so that opening it for writing does not block
 exec 3<>out.pipe 4>out.pipe 3<&-
 "$lockstep" run calm.json --junit piped.xml >&4
 "$lockstep" sweep calm.json --runs 2 --out out.html --journal one.jsonl >&4

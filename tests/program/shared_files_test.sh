@@ -3,7 +3,7 @@
 rm -rf home
 mkdir -p home/locks home/sent home/elsewhere
 home=$PWD/home
-cd home
+cd home || exit 1
 { echo '-- PRIVATE'; cat "$source_folder/examples/lua/set-nx-px.lua"; } >locks/x.lua
 sed 's/PRIVATE/OWN/' locks/x.lua >sent/own.lua
 printf '2.0731\n3.0731\n' >locks/times.csv
@@ -51,7 +51,7 @@ says compared.html "lockstep compare own.json s.json"
 lacks "$home|$lockstep" compared.html
 
 # A suggested command, also one that is saved for its length, never starts the ./lockstep of a received folder.
-cd sent
+cd sent || exit 1
 printf '#!/bin/sh\ntouch ran\n' >lockstep
 chmod +x lockstep
 long=a-scenario-with-a-rather-long-name-that-somebody-has-sent-by-mail.json
