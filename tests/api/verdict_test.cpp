@@ -139,7 +139,7 @@ void check_generated_verdicts(std::uint64_t count) {
 TEST_CASE("generated files have one verdict, and their passes can fail") {
   check_generated_verdicts(quick::or_full<std::uint64_t>(40, 200));
 }
-TEST_CASE("2000 generated files have one verdict", "[long][exhaustive]") { check_generated_verdicts(2000); }
+TEST_CASE("2000 generated files have one verdict", "[exhaustive]") { check_generated_verdicts(2000); }
 
 }  // namespace
 }  // namespace lockstep

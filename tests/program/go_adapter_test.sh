@@ -20,6 +20,7 @@ rm -rf seeds
 mkdir seeds
 for seed in $(seq 100 139); do
   two_workers 3 '{"name": "redlock", "ttl": "1s", "retry_delay": "300ms"}' | sed '1a\
+  "expect": {"caveats": ["no_expectation"]},\
   "seed": '"$seed"', "faults": [{"at": "50ms", "pause": "alice", "for": "2s"}, {"at": "150ms", "crash": "n1", "for": "300ms"}],' \
     >"seeds/$seed.json"
 done
