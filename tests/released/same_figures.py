@@ -21,7 +21,7 @@ def agrees(column, released, now):
         return now[column].replace("_", "") == released[column].replace("_", "")
     if column in SHARES_AND_RATES and now["exercised"] == "false":
         return released["hits"] == "0" and now[column] == ""
-    if column in ("pooled_low", "pooled_high") and now["check"].startswith("acquire_latency"):
+    if column in ("pooled_low", "pooled_high") and now["check"].startswith(("acquire_latency", "served")):
         return now[column] in ("", released[column])  # a long tail has no interval
     return now[column] == released[column]
 

@@ -80,7 +80,8 @@ void CostTally::add(const std::vector<NumberQuestion>& asked, const std::vector<
       add_quotient(sums.groups[group], quotient.value_or(cost::Quotient{static_cast<Wide>(value.value_or(0)), 1}));
     sums.largest = std::max(sums.largest, value.value_or(INT64_MIN));
     sums.lower_bounds += metric && costs->is_lower_bound(*metric) ? 1U : 0U;
-    keeps_waits |= metric && metric->kind == CostMetric::Kind::wait_percentile;
+    keeps_waits |=
+        metric && (metric->kind == CostMetric::Kind::wait_percentile || metric->kind == CostMetric::Kind::served);
   }
   if (costs == nullptr) return;
   unfinished += costs->unfinished.count();

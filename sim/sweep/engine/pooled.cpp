@@ -101,6 +101,16 @@ Pooled mean_wait_of(const std::vector<cost::SparseHistogram>& waits, std::uint64
   return quotient_of_groups(groups, 1);
 }
 
+/// For a share of the waits that are no longer than some time. A long tail does not reach a time such as the median,
+/// beyond which all groups have about as many waits.
+std::uint64_t runs_needed_for_share(const Pooled& share, const CostTally& tally, std::uint64_t runs) {
+  constexpr double even_spread = 1.0 / 3;
+  const bool has_waits = !tally.waits.empty() && tally.measured > 0;
+  return has_waits && relative_spread(share.influence, 1 - share.value) > even_spread
+             ? runs_needed_for(mean_wait_of(tally.waits, runs), runs)
+             : 0;
+}
+
 /// Woodruff's interval (1952): that of the share of waits up to the percentile, read back through their distribution.
 std::optional<Pooled> percentile_of(std::int64_t rank, const CostTally& tally, std::uint64_t runs, double confidence) {
   cost::SparseHistogram all;
@@ -125,10 +135,7 @@ std::optional<Pooled> percentile_of(std::int64_t rank, const CostTally& tally, s
     for (const double one : share.influence)
       pooled.influence.push_back(half > 0 ? -one / half * pooled.interval->width() / 2 : 0);
     if (half == 0) pooled.resolution = pooled.interval->width() / 2;
-    // A long tail does not reach a percentile such as the median, beyond which all groups have about as many waits.
-    constexpr double even_spread = 1.0 / 3;
-    if (relative_spread(share.influence, 1 - share.value) > even_spread)
-      pooled.runs_needed = runs_needed_for(mean_wait_of(tally.waits, runs), runs);
+    pooled.runs_needed = runs_needed_for_share(share, tally, runs);
   }
   // If each unfinished wait turned out longer than all others, would that move it out of its interval?
   const std::uint64_t granted = tally.granted.count();
@@ -203,6 +210,7 @@ std::optional<Pooled> pooled_of(const NumberQuestion& question, std::size_t inde
     pooled = quotient_of_groups(groups, 1);
     pooled.method = "share of all acquires";
     pooled.is_share_of_acquires = true;
+    pooled.runs_needed = runs_needed_for_share(pooled, tally.costs, tally.runs);
     if (tally.runs > 1) pooled.interval = interval_of_share(pooled, whole, tally.runs, confidence);
   } else if (kind == Kind::mean_wait || kind == Kind::messages_per_grant) {
     pooled = quotient_of_groups(groups, 1);
@@ -217,7 +225,7 @@ std::optional<Pooled> pooled_of(const NumberQuestion& question, std::size_t inde
     pooled.value = exact.value;
     pooled.influence = exact.influence;
   }
-  // Shares and counts have intervals of their own for what is rare.
+  // Counts have intervals of their own for what is rare.
   if (question.unit == MetricUnit::duration || kind == Kind::messages_per_grant)
     pooled.runs_needed = runs_needed_for(pooled, tally.runs);
   if (pooled.runs_needed > 0) pooled.interval.reset();
