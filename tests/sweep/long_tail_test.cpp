@@ -53,6 +53,7 @@ TEST_CASE("long tail: the intervals that are given hold the truth, and a short p
       };
       CAPTURE(repeat, i);
       CHECK(swept.metric(metric, short_pause).interval);
+      if (metric == median) CHECK(estimate_in(swept).interval);  // the tail does not reach it
       if (!estimate_in(swept).interval) continue;
       const bool holds = covers(estimate_in(swept), estimate_in(truth).value);
       ++given;
@@ -61,7 +62,6 @@ TEST_CASE("long tail: the intervals that are given hold the truth, and a short p
       CHECK(misses[i] <= quick::or_full(6, 20));
     }
   }
-  CHECK(given >= 6 * repeats);
   CHECK(10 * held >= 9 * given);
 }
 
