@@ -156,7 +156,7 @@ std::string key_with_questions(const SweepPlan& plan, std::string key, const std
   // Runs of which other numbers were kept are of no use.
   for (const NumberQuestion& question : questions) key = to_hex(random::mix(random::hash(key) ^ random::hash(question.text)));
   if (plan.until) key = to_hex(random::mix(random::hash(key) ^ static_cast<std::uint64_t>(plan.until->count())));
-  if (plan.is_experiment()) key = to_hex(random::mix(random::hash(key)));  // only its runs have Tally::after_end
+  if (plan.is_experiment()) key = to_hex(random::mix(random::hash(key)));  // stored journals have such keys
   return key;
 }
 
