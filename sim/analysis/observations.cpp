@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/check/fencing.hpp"
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep::analysis {
@@ -119,6 +120,8 @@ void Observations::observe_stores(const Run& run) {
       is_contended = true;
       note_writer(fact.peer);
     }
+  if (has(Observation::token) && first_writer)
+    note(Observation::equal_token, rejection_of_equal_token(run.trace) != nullptr);
   note(Observation::contended_write, has(Observation::write) && is_contended);
   note(Observation::update, has_read && has_two_writers);
   note(Observation::contended_update, has(Observation::update) && (is_contended || is_unlocked));

@@ -31,6 +31,7 @@ enum class Observation : std::uint8_t {
   unserved_client,  ///< tried and never got a lock, in a run without jobs
   hanging_release,  ///< under way for more than a second at the end
   semaphore,        ///< a client asked for one of several permits
+  equal_token,      ///< a store rejected a token only because another client had shown the same one
   count
 };
 

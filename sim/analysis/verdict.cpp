@@ -193,6 +193,12 @@ Verdict verdict_of(const Scenario& scenario, const Run& run) {
   return verdict;
 }
 
+std::string note_on_equal_tokens(const Observations& observed) {
+  if (!observed.has(Observation::equal_token)) return "";
+  return R"(Two clients had the same token, and this store also rejects an equal one. If yours rejects only lower )"
+         R"(ones, set "accepts_equal_tokens".)";
+}
+
 CheckSet checks_named(std::string_view name) {
   CheckSet named;
   const std::optional<Check> meant = check_named(name);

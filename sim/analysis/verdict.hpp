@@ -70,6 +70,9 @@ Verdict verdict_of(const Scenario& scenario, const Basis& basis);
 /// Of one run, from that run alone. See progress.hpp for what takes further runs.
 Verdict verdict_of(const Scenario& scenario, const Run& run);
 
+/// For many runs, which have no conclusion of their own to say so. Empty: no result rests on an equal token.
+std::string note_on_equal_tokens(const Observations& observed);
+
 /// "data", "any" or the name of a check; none if it is neither.
 CheckSet checks_named(std::string_view name);
 

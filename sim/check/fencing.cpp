@@ -149,6 +149,8 @@ void check_stale_write(const Trace& trace, const History& history, std::vector<V
 }
 
 const Fact* rejection_of_equal_token(const Trace& trace) {
+  const auto is_rejection = [](const Fact& fact) { return fact.kind == FactKind::store_rejected; };
+  if (std::none_of(trace.facts().begin(), trace.facts().end(), is_rejection)) return nullptr;
   FlatIndex<std::uint64_t> fences;  // by store and register
   for (const Fact& fact : trace.facts()) {
     if ((fact.kind != FactKind::store_written && fact.kind != FactKind::store_rejected) || fact.token == 0) continue;

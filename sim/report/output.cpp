@@ -8,6 +8,7 @@
 #include "sim/input/input_log.hpp"
 #include "sim/input/problem.hpp"
 #include "sim/platform/files.hpp"
+#include "sim/report/earlier_output.hpp"
 #include "sim/scenario/format/outside_files.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
@@ -31,14 +32,16 @@ std::string cannot_write(const std::string& path, const std::string& reason) {
   return fmt::format("cannot write {}: {}", quote_path(path), reason);
 }
 
-/// "report-new.csv", or else "report-new-2.csv".
+/// "report-new.csv", then "report-new-2.csv".
+std::filesystem::path name_beside(const std::filesystem::path& path, int copy) {
+  return path.parent_path() / fmt::format("{}-new{}{}", path.stem().string(), copy > 1 ? fmt::format("-{}", copy) : "",
+                                          path.extension().string());
+}
+
 std::string unused_name_beside(const std::filesystem::path& path) {
   std::error_code error;
-  for (int copy = 1;; ++copy) {
-    const std::string name = fmt::format("{}-new{}{}", path.stem().string(), copy > 1 ? fmt::format("-{}", copy) : "",
-                                         path.extension().string());
-    if (!exists(symlink_status(path.parent_path() / name, error))) return (path.parent_path() / name).string();
-  }
+  for (int copy = 1;; ++copy)
+    if (!exists(symlink_status(name_beside(path, copy), error))) return name_beside(path, copy).string();
 }
 
 }  // namespace
@@ -73,14 +76,24 @@ bool has_outputs() { return outputs_were_checked; }
 
 bool is_protected(const std::string& path, FileKind kind) { return !why_protected(path, kind).empty(); }
 
+std::string replaceable_name(const std::string& path, FileKind kind) {
+  std::string name = path;
+  for (int copy = 1; is_protected(name, kind); ++copy) name = name_beside(path, copy).string();
+  return name;
+}
+
 std::optional<std::string> write_output(const std::string& path, FileKind kind, std::string_view content) {
   std::string problem;
   if (const std::string why = why_protected(path, kind); !why.empty())
     problem = fmt::format("will not overwrite {}, {}", quote_path(path), why);
+  else if (const std::optional<std::string> no_copy = back_up_unless_remembered(path, content))
+    problem = fmt::format("will not overwrite {}, since {}", quote_path(path), *no_copy);
   else if (const std::string reason = platform::replace_file(path, content); !reason.empty())
     problem = cannot_write(path, reason);
-  else
+  if (problem.empty()) {
+    remember_output(path, content);
     return std::nullopt;
+  }
   // The result may have taken hours. But no file belongs beside a device or a pipe.
   if (std::error_code error; std::filesystem::is_other(path, error) || platform::is_open_stream(path)) return problem;
   const std::string spare = unused_name_beside(path);

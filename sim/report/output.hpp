@@ -30,6 +30,9 @@ bool has_outputs();
 /// Whether the path has a file that an output of this kind must not replace.
 bool is_protected(const std::string& path, FileKind kind);
 
+/// For an output that the user has not named: the path, or one beside it if the path is protected.
+std::string replaceable_name(const std::string& path, FileKind kind);
+
 /// Writes all or nothing, and keeps the mode of a file that it replaces. If the path cannot be used after all, the
 /// content goes to a new file beside it, which the message names.
 std::optional<std::string> write_output(const std::string& path, FileKind kind, std::string_view content);

@@ -29,6 +29,18 @@ status 0 "$lockstep" explore mine.json --faults pause --max-faults 1 --check dat
   --with '/clients/alice/does/3/if_version=true; /clients/bob/does/3/if_version=true'
 says out "passes now   found/mine."
 
+# A counterexample that the user has rewritten stays, and the new one gets one other name.
+saved=found/mine.mutual_exclusion.paused_past_expiry
+sed -i '/"title"/d' $saved.json
+cp $saved.json rewritten
+for _ in 1 2; do
+  status 1 "$lockstep" explore mine.json --faults pause --max-faults 1 --check data --out found --json "$timing"
+  says out "\"file\":\"$saved-new.json\""
+done
+step cmp rewritten $saved.json
+[ ! -e $saved-new-2.json ] || fail "the copies pile up"
+rm $saved.json
+
 set -- explore mine.json --faults "$(quick_or_full pause restart,slow)" --max-faults "$(quick_or_full 1 2)" --budget 1h "$timing"
 status 1 "$lockstep" "$@" --jobs 1
 mv out alone.txt

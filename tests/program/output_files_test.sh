@@ -82,3 +82,21 @@ status 0 "$lockstep" merge one.jsonl --journal all.jsonl
 sed 's/"alice"/"-x"/' calm.json >formula.json
 status 0 "$lockstep" export formula.json --format csv
 says out ",'-x,"
+
+# A file of the output's own kind is replaced without a copy only if it is just as Lockstep wrote it.
+rm -rf own && mkdir own
+echo '<svg xmlns="http://www.w3.org/2000/svg"><text>by hand</text></svg>' >own/picture.svg
+status 0 "$lockstep" export overrun --out own/picture.svg
+says err 'picture.svg.~1~'
+says own/picture.svg.~1~ 'by hand'
+status 0 "$lockstep" export fencing --out own/picture.svg
+is_empty err
+echo '<!-- my note -->' >>own/picture.svg
+status 0 "$lockstep" export overrun --out own/picture.svg
+says own/picture.svg.~2~ 'my note'
+status 0 "$lockstep" shrink overrun --out own/small.json
+sed -i 's/"title": "/&Mine: /' own/small.json
+status 0 "$lockstep" shrink overrun --out own/small.json
+says own/small.json.~1~ 'Mine: '
+status 0 "$lockstep" run own --strict
+[ "$(ls own | wc -l)" -eq 5 ] || fail "needless copies: $(ls own)"

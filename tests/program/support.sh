@@ -5,6 +5,7 @@ source_folder=$2
 here=$(dirname "$0")
 # As in a clone, so that the commands which reports suggest do not depend on where the build is.
 [ -e lockstep ] || ln -sf "$lockstep" lockstep
+export XDG_STATE_HOME="$PWD/.state"  # where outputs are remembered
 
 fail() {
   printf 'FAILED: %s\n' "$*" >&2

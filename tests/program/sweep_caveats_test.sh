@@ -85,4 +85,6 @@ status 0 "$lockstep" sweep redisson-equal-tokens --runs 2
 cat out err >both
 says both accepts_equal_tokens
 status 0 "$lockstep" sweep redisson-equal-tokens --runs 2 --with /storage/accepts_equal_tokens=true
-! grep -q 'out of order, and' out err || fail "the note is about another store: $(cat out)"
+! grep -q 'had the same token' out err || fail "the note is about another store: $(cat out)"
+"$lockstep" explore redisson-equal-tokens --max-faults 0 --timing fixed --details >out || true
+says out accepts_equal_tokens

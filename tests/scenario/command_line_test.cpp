@@ -238,10 +238,14 @@ TEST_CASE("an output never replaces the scenario it comes from", "[command_line]
 
 TEST_CASE("a file is written whole and leaves nothing beside it", "[command_line]") {
   const Folder folder;
-  const std::string path = folder.file("old.svg", "<svg old");
+  const std::string path = folder / "old.svg";
+  setenv("XDG_STATE_HOME", (folder / "state").c_str(), 1);
+  CHECK_FALSE(write_output(path, FileKind::svg, "<svg old").has_value());
   CHECK_FALSE(write_output(path, FileKind::svg, "<svg new").has_value());
   CHECK(content_of(path) == "<svg new");
   CHECK(write_output(folder / "nowhere/x.svg", FileKind::svg, "<svg new").has_value());
+  unsetenv("XDG_STATE_HOME");
+  std::filesystem::remove_all(folder / "state");
   CHECK(folder.size() == 1);
 }
 

@@ -16,6 +16,7 @@
 #include "sim/kernel/phrases.hpp"
 #include "sim/report/breach_lines.hpp"
 #include "sim/report/junit_writer.hpp"
+#include "sim/report/output.hpp"
 #include "sim/report/seed_text.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
@@ -164,6 +165,8 @@ std::vector<std::string> omissions_of(const Exploration& search, const analysis:
   if (const std::string idle = verdict.not_exercised_text(); !idle.empty())
     lines.push_back("Not exercised: " + idle + ".");
   const Result& result = search.result;
+  if (std::string note = analysis::note_on_equal_tokens(result.observed); !note.empty())
+    lines.push_back(std::move(note));
   if (result.is_judged && !result.programs.empty() && result.own_failures() == 0 &&
       result.observed.has(analysis::Observation::grant))
     if (const auto idle =
@@ -339,17 +342,16 @@ void write_scope(TextPage& page, const Exploration& search, const analysis::Verd
 
 }  // namespace
 
+static std::string file_in(const std::string& folder, const std::string& name) {
+  return folder.empty() ? "" : replaceable_name((std::filesystem::path(folder) / name).string(), FileKind::scenario);
+}
+
 std::string Report::file_of(const Finding& finding) const {
-  return folder.empty() || finding.only_blocks
-             ? ""
-             : (std::filesystem::path(folder) / file_name_of(finding, search.scenario)).string();
+  return finding.only_blocks ? "" : file_in(folder, file_name_of(finding, search.scenario));
 }
 
 std::string Report::file_of_incident(std::size_t index) const {
-  return folder.empty()
-             ? ""
-             : (std::filesystem::path(folder) / fmt::format("{}.no-verdict-{}.json", search.scenario.name, index + 1))
-                   .string();
+  return file_in(folder, fmt::format("{}.no-verdict-{}.json", search.scenario.name, index + 1));
 }
 
 std::vector<std::string> Report::summary() const {

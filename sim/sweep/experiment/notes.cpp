@@ -224,16 +224,6 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
   return warnings;
 }
 
-std::string note_on_equal_tokens(const SweepReport& report, std::size_t point) {
-  const std::vector<StoreSpec>& stores = report.points[point].scenario.stores;
-  const auto rejects_equal = [](const StoreSpec& one) { return one.checks_fencing_token && !one.accepts_equal_tokens; };
-  if (report.figures[point].checks[static_cast<std::size_t>(Check::token_order)].runs == 0 ||
-      std::none_of(stores.begin(), stores.end(), rejects_equal))
-    return "";
-  return R"(Tokens were out of order, and this store also rejects an equal one. If yours rejects only lower ones, )"
-         R"(set "accepts_equal_tokens".)";
-}
-
 std::vector<std::string> notes_of(const SweepReport& report, std::span<const Measure> measures) {
   std::vector<std::string> notes = warnings_about_runs(report, measures);
   if (!report.provenance.empty()) notes.push_back(report.provenance);
@@ -243,10 +233,11 @@ std::vector<std::string> notes_of(const SweepReport& report, std::span<const Mea
     std::vector<std::string> settings;
     for (const std::string& pointer : point.not_applying) settings.push_back(title_of_setting(report.plan, pointer));
     if (!settings.empty())
-      remarks.add(
-          fmt::format("the given {} {} not apply.", fmt::join(settings, " and "), settings.size() == 1 ? "does" : "do"),
-          i);
-    if (const std::string note = note_on_equal_tokens(report, i); !note.empty()) remarks.add(note, i);
+      remarks.add(fmt::format("the given {} {} not apply.", fmt::join(settings, " and "),
+                              settings.size() == 1 && !settings.front().ends_with('s') ? "does" : "do"),
+                  i);
+    if (const std::string note = analysis::note_on_equal_tokens(report.figures[i].observed); !note.empty())
+      remarks.add(note, i);
     for (const Measure& measure : measures) {
       if (!measure.is_check || report.figures[i].runs == 0) continue;
       if (const std::string why = why_not_exercised(report, i, measure.index); !why.empty())

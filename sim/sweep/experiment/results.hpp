@@ -39,9 +39,6 @@ std::vector<analysis::Caveat> caveats_of(const SweepReport& report);
 /// The caveats, and what else a reader of these measures' numbers has to know. A chart carries them too.
 std::vector<std::string> warnings_about_runs(const SweepReport& report, std::span<const Measure> measures);
 
-/// Empty unless what became of the data at this point may rest on a store that does more than compare tokens.
-std::string note_on_equal_tokens(const SweepReport& report, std::size_t point);
-
 /// Those warnings, and remarks, such as on settings that do not apply.
 std::vector<std::string> notes_of(const SweepReport& report, std::span<const Measure> measures);
 

@@ -69,7 +69,7 @@ std::vector<std::string> warnings_about(const SweepReport& report) {
       add(fmt::format("\"{}\" does not apply to {}.", words_of_place(pointer, report.plan.scenario), point.scenario.algorithm.name));
   for (analysis::Caveat& caveat : experiment::caveats_of(report))
     if (caveat.kind != CaveatKind::ineffective_setting) add(std::move(caveat.text));  // those are said above and below
-  for (std::size_t i = 0; i < report.figures.size(); ++i) add(experiment::note_on_equal_tokens(report, i));
+  for (const auto& figures : report.figures) add(analysis::note_on_equal_tokens(figures.observed));
 
   std::size_t full = 0;
   std::string fullest;
