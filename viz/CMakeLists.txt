@@ -22,6 +22,7 @@ if(LOCKSTEP_HAS_IMGUI)
     target_compile_definitions(lockstep_viewer PRIVATE LOCKSTEP_HAS_WINDOW)
   endif()
   add_executable(lockstep-viz lockstep_viz_main.cpp)
+  target_compile_definitions(lockstep-viz PRIVATE LOCKSTEP_SCRIPT="${PROJECT_SOURCE_DIR}/lockstep")
   target_link_libraries(lockstep-viz PRIVATE lockstep_viewer $<TARGET_NAME_IF_EXISTS:lockstep_runtime>)
 
   add_executable(lockstep-viz-bench bench/viz_bench_main.cpp)

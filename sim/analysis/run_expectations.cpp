@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "sim/analysis/caveats.hpp"
 #include "sim/analysis/longer_run.hpp"
 #include "sim/analysis/programs.hpp"
 #include "sim/check/conclusion.hpp"
@@ -155,7 +154,8 @@ void judge_exercise(Expected& one, const Verdict& verdict, const Expectations& d
 
 }  // namespace
 
-RunExpectations expectations_of(const Scenario& scenario, const Run& run, const Metrics& metrics, Verdict& verdict) {
+RunExpectations expectations_of(const Scenario& scenario, const Run& run, const Metrics& metrics, Verdict& verdict,
+                                std::uint64_t events_max) {
   RunExpectations judged{.expectations = judge(scenario, run, metrics)};
   CheckSet open;
   for (const Expected& one : judged.expectations)
@@ -163,7 +163,7 @@ RunExpectations expectations_of(const Scenario& scenario, const Run& run, const 
   const bool can_continue = open.any() && is_repeatable(scenario, run) && traced_length(scenario) == scenario.duration;
   const Continuation continued = can_continue ? continue_run(scenario, run, open) : Continuation();
   if (can_continue) learn_from(continued, open, scenario, run, verdict);
-  judged.caveats = caveats_of(scenario, run, verdict);
+  judged.caveats = caveats_of(scenario, run, verdict, events_max);
   const Caveat* const told = continued.violated.any() ? &replace_doubts(continued, scenario, judged.caveats) : nullptr;
   const bool counts = has_default_duration(scenario) && run.trace.end().since_zero() >= scenario.duration;
   for (Expected& one : judged.expectations) {

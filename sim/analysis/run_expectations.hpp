@@ -2,6 +2,7 @@
 // Its metrics stay those of the scenario's duration.
 #pragma once
 
+#include "sim/analysis/caveats.hpp"
 #include "sim/analysis/expectations.hpp"
 
 namespace lockstep::analysis {
@@ -11,8 +12,9 @@ struct RunExpectations {
   std::vector<Caveat> caveats;
 };
 
-/// `verdict` is that of the run. Its checks learn what the continued run has shown.
-RunExpectations expectations_of(const Scenario& scenario, const Run& run, const Metrics& metrics, Verdict& verdict);
+/// `verdict` is that of the run. Its checks learn what the continued run has shown. `events_max`: of caveats_of().
+RunExpectations expectations_of(const Scenario& scenario, const Run& run, const Metrics& metrics, Verdict& verdict,
+                                std::uint64_t events_max = caveat_events_max);
 
 /// The user has not said when the run ends, so what happens after that counts too.
 inline bool has_default_duration(const Scenario& scenario) { return scenario.duration == Scenario().duration; }

@@ -357,8 +357,7 @@ Trial::Seen Trial::observe(const Scenario& scenario, Until until) {
   const Run done = run(scenario, {.observers = {observer}, .events_max = events_per_run});
   ++runs_;
   events_ += done.counters.events;
-  seen.is_harmed = std::any_of(done.violations.begin(), done.violations.end(),
-                               [](const Violation& violation) { return is_about_data(violation.check); });
+  seen.is_harmed = harm_of(done.violations) == Harm::data;
   return seen;
 }
 

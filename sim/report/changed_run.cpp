@@ -17,12 +17,13 @@ bool describes_failure(const JudgedExpectation& one, const std::vector<JudgedExp
 
 }  // namespace
 
+bool sets_expectation(const Change& change) {
+  const std::string path = change.pointer + '/';
+  return path == "/experiment/" || (boost::contains(path, "/expect/") && !boost::contains(path, "/expect/caveats/"));
+}
+
 bool lacks_expected_violation(const Summary& changed, const std::vector<Change>& changes) {
   // What the user has just asked for is no description of the failure.
-  const auto sets_expectation = [](const Change& one) {
-    const std::string path = one.pointer + '/';
-    return path == "/experiment/" || (boost::contains(path, "/expect/") && !boost::contains(path, "/expect/caveats/"));
-  };
   if (changes.empty() || std::any_of(changes.begin(), changes.end(), sets_expectation)) return false;
   return std::any_of(changed.expectations.begin(), changed.expectations.end(), [](const JudgedExpectation& one) {
     return one.expects_violation && one.outcome == JudgedExpectation::Outcome::failed;

@@ -6,6 +6,9 @@
 
 namespace lockstep {
 
+/// Of the file or of its experiment. A declared caveat is none.
+bool sets_expectation(const Change& change);
+
 /// Whether a violation that the file expects is missing after these changes, so that the next function has anything to
 /// do.
 bool lacks_expected_violation(const Summary& changed, const std::vector<Change>& changes);

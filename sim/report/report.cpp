@@ -256,6 +256,23 @@ std::size_t write_refused_caveats(TextPage& page, const analysis::TestVerdict& t
   return count;
 }
 
+/// A `never` held, but only for the faults that this seed has drawn.
+bool rests_on_one_seed(const Summary& summary) {
+  const auto is_of_many_runs = [](const JudgedExpectation& one) {
+    return one.kind == JudgedExpectation::Kind::probability || !one.points.empty();
+  };
+  return summary.has_random_faults && summary.violations.empty() && !summary.declared.never.empty() &&
+         std::none_of(summary.expectations.begin(), summary.expectations.end(), is_of_many_runs);
+}
+
+std::string what_held(const Summary& summary, std::size_t tested) {
+  const auto idle = static_cast<std::size_t>(std::count_if(summary.expectations.begin(), summary.expectations.end(), [](const JudgedExpectation& one) {
+    return one.outcome == JudgedExpectation::Outcome::not_exercised && !one.is_intended;
+  }));
+  return fmt::format("{} of {} held{}{}", tested - idle, counted(tested, "expectation"), rests_on_one_seed(summary) ? " with this seed" : "",
+                     idle > 0 ? fmt::format(", {} not exercised", idle) : "");
+}
+
 void write_next(TextPage& page, const Summary& summary, const std::string& arguments) {
   const auto suggest = [&](std::string_view label, std::string_view verb, const std::string& change = "") {
     const std::string command = fmt::format("{} {}", program_name(), verb);
@@ -264,6 +281,8 @@ void write_next(TextPage& page, const Summary& summary, const std::string& argum
   page.heading("Next");
   if (const analysis::Caveat* opening = opening_caveat(summary.caveats, summary.verdict))
     suggest("Run it longer: ", "run", " --with /duration=" + format_duration(opening->duration_needed));
+  else if (rests_on_one_seed(summary))
+    suggest("The faults are random. Try other seeds: ", "sweep");
   else if (summary.violations.empty())
     suggest("Search for a failure: ", "explore");
   else
@@ -300,7 +319,8 @@ void write_expectations(TextPage& page, const Console& console, const Summary& s
     const std::string word = padded(std::string(expectation.held() ? "held" : has_failed ? "NOT HELD" : name_of(expectation.outcome)), 10);
     // A sentence for what went wrong; what went as expected is already among the violations above.
     const bool has_figure = expectation.kind >= JudgedExpectation::Kind::probability && !expectation.found.empty();
-    const std::string detail = expectation.held() && !has_figure ? "" : " (" + expectation.found + ")";
+    const std::string detail = expectation.outcome == JudgedExpectation::Outcome::not_exercised ? " (not exercised)"
+                               : expectation.held() && !has_figure ? "" : " (" + expectation.found + ")";
     if (expectation.held() || console.colour) {
       const Style style = expectation.held() ? Style::good : has_failed ? Style::bad : Style::plain;
       page.line(styled(console, style, word) + plain(expectation.text + detail));
@@ -406,9 +426,12 @@ std::string full_report(const Console& console, const Summary& summary, const Re
     page.raw(fmt::format("ok: the scenario expects nothing{}. Digest {}.", summary.expectations.empty() ? "" : " of this run", to_hex(summary.digest)));
   } else {
     const bool fails = console.is_brief && !(summary.violations.empty() && summary.broken.empty());
-    page.raw(styled(console, summary.ok() ? Style::good : Style::bad, !summary.ok() ? "FAILED" : fails ? "Despite this failure" : "ok") +
-             fmt::format(": {} of {} {}. Digest {}.", missed > 0 ? static_cast<std::size_t>(missed) : tested, counted(tested, "expectation"),
-                         missed > 0 ? "did not hold" : "held", to_hex(summary.digest)));
+    const std::string word = !summary.ok() ? "FAILED" : fails ? "Despite this failure" : "ok";
+    const std::string count = missed > 0 ? fmt::format(": {} of {} did not hold.", missed, counted(tested, "expectation")) : ": " + what_held(summary, tested) + '.';
+    const std::string digest = fmt::format("Digest {}.", to_hex(summary.digest));
+    const bool fits = word.size() + count.size() + 1 + digest.size() <= page_width_of(console);
+    page.raw(styled(console, summary.ok() ? Style::good : Style::bad, word) + count + (fits ? ' ' + digest : ""));
+    if (!fits) page.raw(digest);
   }
   return page.take();
 }

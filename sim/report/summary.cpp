@@ -125,6 +125,10 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   summary.numbers = metrics.all();
   summary.costs = cost_words(scenario, *metrics.costs());
   summary.has_arrivals = has_endless_arrivals(scenario) && !summary.costs.empty();
+  summary.has_random_faults = std::any_of(scenario.faults.begin(), scenario.faults.end(), [](const FaultSpec& fault) {
+    const auto varies = [](const std::optional<Distribution>& one) { return one && !one->is_constant(); };
+    return fault.rate || fault.probability < 1 || varies(fault.at) || varies(fault.every) || varies(fault.after) || varies(fault.lasts);
+  });
   summary.outgrew_trace = run.costs != nullptr;
   for (const Violation& violation : run.violations)
     ++summary.violation_counts[static_cast<std::size_t>(violation.check)];

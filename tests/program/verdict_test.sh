@@ -178,3 +178,36 @@ for check in ran_twice two_holders; do
 done
 # An expectation on the command line is judged too.
 status 1 "$lockstep" sweep shows.json --runs 2 --with '/expect/numbers={"acquire_latency.max": "< 1us"}'
+
+# A pass says what it rests on: one seed, one run of a sweep, or fewer expectations than the file has.
+verdict 0 rare.json
+says_words 'held with this seed'
+says_words 'Try other seeds'
+verdict 0 sound.json
+says_words '2 of 3 expectations held, 1 not exercised'
+pair own-number 10s 2s '"expect": {"numbers": {"final.d": "== 2"}}, "experiment": {"runs": 2, "parameters": {"/algorithm/ttl": ["1s", "10s"]}}'
+status 0 "$lockstep" sweep own-number.json
+says_words "Only the file's own run was tested for final.d == 2"
+pair own-alone 10s 100ms '"expect": {"never": ["two_holders"]}, "experiment": {"runs": 2, "parameters": {"/clients/bob/starts": ["50ms", "60ms"]}, "expect": {"never": ["two_holders"]}}'
+status 0 "$lockstep" sweep own-alone.json
+says_words 'Expectations: 1 held.'
+
+# Runs that a journal has kept without a claim can decide one later.
+pair late-claim 60s 1s "$late"
+rm -f late.jsonl
+status 0 "$lockstep" sweep late-claim.json --runs 300 --journal late.jsonl
+status 2 "$lockstep" sweep late-claim.json --runs 300 --journal late.jsonl --decide 'lost_update < 5%'
+says_words 'after their end'
+
+# A fix that only moves the violation past the end of the run solves no exercise.
+cat >slow-job.json <<'JSON'
+{"algorithm": {"name": "set-token", "ttl": "10s", "retry_count": "forever"},
+ "clients": {"alice": {"does": [{"acquire": "k"}, {"work": "100s"}, {"release": "k"}]},
+             "bob": {"starts": "1s", "does": [{"acquire": "k"}, {"work": "1s"}, {"release": "k"}]}},
+ "exercise": "Choose a TTL.", "may_change": ["/algorithm/ttl"], "goal": {"never": ["two_holders"]}}
+JSON
+sed 's/"ttl": "10s"/"ttl": "70s"/' slow-job.json >ada.json
+status 1 "$lockstep" grade slow-job.json ada.json
+says_words 'when the run is continued'
+status 2 "$lockstep" run misnamed.lua
+says err 'explore misnamed.lua'

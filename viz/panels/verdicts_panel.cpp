@@ -3,6 +3,7 @@
 
 #include "sim/analysis/index/wording.hpp"
 #include "viz/shell/controls.hpp"
+#include "viz/shell/file_verdict.hpp"
 #include "viz/shell/panels.hpp"
 
 namespace lockstep::viz {
@@ -24,6 +25,10 @@ class VerdictsPanel final : public Panel {
     if (!model.edit_problem.empty()) return ui.words("This version cannot be run.", Face::strong, ui.look.danger_text);
     const Run& run = model.recording->run;
     const analysis::Verdict& verdict = model.recording->verdict;
+    if (const FileVerdict of_file = file_verdict(model); !of_file.label.empty()) {
+      ui.words(of_file.label + '.', Face::strong, of_file.details.empty() ? ui.look.ink : ui.look.danger_text);
+      if (!of_file.details.empty()) ui.words(of_file.details, Face::small, ui.look.ink);
+    }
     if (verdict.passed()) ui.words(verdict.conclusion, Face::strong, model.recording->is_clean() ? ui.look.good : ui.look.ink);
     for (const std::string& warning : model.recording->warnings()) ui.words(warning, Face::small, ui.look.ink);
     if (run.test_failure) ui.words(verdict.conclusion + '\n' + run.test_failure->traceback, Face::small, ui.look.danger_text);

@@ -9,6 +9,7 @@
 #include "sim/check/conclusion.hpp"
 #include "sim/scenario/format/user_lock.hpp"
 #include "viz/shell/controls.hpp"
+#include "viz/shell/file_verdict.hpp"
 #include "viz/shell/meter.hpp"
 #include "viz/shell/stepping.hpp"
 #include "viz/story/doubts.hpp"
@@ -16,7 +17,9 @@
 namespace lockstep::viz {
 
 static void draw_title(const Model& model, Ui& ui, const std::string& title, ImVec2 at, float wide) {
-  const std::string warning = model.hides_end() || is_cut_short(*model.recording) ? "" : !model.side_effect.empty() && !model.edits.empty() ? model.side_effect : doubt_about(*model.recording);
+  const FileVerdict of_file = file_verdict(model);
+  const bool is_unmet = of_file.result != analysis::TestResult::held;
+  const std::string warning = is_unmet ? of_file.label : model.hides_end() || is_cut_short(*model.recording) ? "" : !model.side_effect.empty() && !model.edits.empty() ? model.side_effect : doubt_about(*model.recording);
   ImGui::SetCursorScreenPos(at);
   ui.words(cut_to(ui.metrics, Face::title, title, wide - ui.metrics.width(Face::strong, warning)), Face::title, ui.look.ink);
   if (!model.edits.empty()) ui.mark("headline/edits");
@@ -24,8 +27,8 @@ static void draw_title(const Model& model, Ui& ui, const std::string& title, ImV
   if (warning.empty()) return;
   ImGui::SetCursorScreenPos({ImGui::GetItemRectMax().x + ui.em(), at.y + ui.em(0.25F)});
   ui.words(warning, Face::strong, ui.look.danger_text);
-  ui.mark("headline/unfired");
-  explain_item(ui, "The verdict covers only what has happened in this run. The editor has the faults, and under Run its length.");
+  ui.mark(is_unmet ? "headline/expectations" : "headline/unfired");
+  explain_item(ui, is_unmet ? of_file.details : "The verdict covers only what has happened in this run. The editor has the faults, and under Run its length.");
 }
 
 void draw_headline(const Model& model, Ui& ui, const Area& area) {
@@ -70,7 +73,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
   const bool is_one_schedule = !model.edits.empty() && !scenario.faults.empty() && harm_of(run.violations) != Harm::data;
   const std::string conclusion =
       model.recording->conclusion_with_warning() + (is_one_schedule ? " That is for these faults alone: a longer or shifted one may do more harm." : "");
-  const bool is_clean = model.recording->is_clean() && !is_one_schedule;
+  const bool is_clean = model.recording->is_clean() && !is_one_schedule && file_verdict(model).result == analysis::TestResult::held;
   std::string warnings;
   for (const std::string& warning : model.recording->warnings()) warnings += '\n' + warning;
   if (is_narrow) {

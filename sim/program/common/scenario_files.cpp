@@ -1,5 +1,7 @@
 #include "sim/program/common/scenario_files.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -14,8 +16,10 @@
 #include "sim/report/table.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/lessons.hpp"
+#include "sim/scenario/format/lua_file_name.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/input/suggestion.hpp"
+#include "sim/scenario/program_name.hpp"
 
 namespace lockstep {
 namespace {
@@ -158,6 +162,8 @@ std::optional<std::vector<Scenario>> read_scenarios(const std::vector<std::strin
     } else {
       all_sound = false;
       console.err << format_problems(file, result.problems);
+      if (is_lua_file_name(file))
+        console.err << fmt::format("A lock alone is no scenario. To test it: {} explore {}\n", program_name(), shell_word(file));
       if (errors != nullptr) errors->push_back({file, format_problems(file, result.problems)});
     }
   }

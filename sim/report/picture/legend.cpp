@@ -17,7 +17,7 @@ std::string_view explain(Sign sign) {
     case Sign::refused_write:
       return "write rejected";
     case Sign::late_write:
-      return "write that corrupted data";
+      return "write that violated a check";
     case Sign::fence_raised:
       return "fence raised: lower tokens are rejected";
     case Sign::wants:

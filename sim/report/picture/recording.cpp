@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/analysis/caveats.hpp"
 #include "sim/analysis/contract/breach_cause.hpp"
+#include "sim/analysis/run_expectations.hpp"
 #include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/reason.hpp"
@@ -65,11 +65,27 @@ Recording::Recording(Scenario of, Run recorded)
       callouts(callouts_of(run, story, headline, cause)),
       folding(folded_lanes(*this)) {}
 
-const std::vector<analysis::Caveat>& Recording::caveats() const {
-  std::call_once(finds_caveats_, [this] {
-    if (is_whole(run) && !run.is_real) caveats_ = analysis::caveats_of(scenario, run, verdict, 5 * recording_tested_events_max);
+void Recording::judge_expectations() const {
+  std::call_once(judges_, [this] {
+    if (!is_whole(run) || run.is_real) return;
+    analysis::Verdict continued = verdict;
+    analysis::RunExpectations judged =
+        analysis::expectations_of(scenario, run, Metrics(run, scenario), continued, 5 * recording_tested_events_max);
+    // The runs of a probability may exercise what this one does not.
+    for (JudgedExpectation& one : judged.expectations) one.was_exercised |= !scenario.expect.probabilities.empty();
+    test_verdict_ = decide(judged.expectations, judged.caveats, violated_checks(run), scenario.expect, {});
+    caveats_ = std::move(judged.caveats);
   });
+}
+
+const std::vector<analysis::Caveat>& Recording::caveats() const {
+  judge_expectations();
   return caveats_;
+}
+
+const analysis::TestVerdict& Recording::test_verdict() const {
+  judge_expectations();
+  return test_verdict_;
 }
 
 std::vector<std::string> Recording::warnings() const {

@@ -10,7 +10,7 @@
 #include "sim/analysis/index/causality.hpp"
 #include "sim/analysis/index/narrator.hpp"
 #include "sim/analysis/index/story.hpp"
-#include "sim/analysis/verdict.hpp"
+#include "sim/analysis/test_verdict.hpp"
 #include "sim/report/picture/callouts.hpp"
 #include "sim/report/picture/scene.hpp"
 #include "sim/scenario/run.hpp"
@@ -42,6 +42,8 @@ struct Recording {
   /// As `run` has them; none for the beginning of a run. The first call repeats the run without each fault, so make it
   /// beside the frames.
   const std::vector<analysis::Caveat>& caveats() const;
+  /// Of what the scenario expects of this one run. It comes from the same work as caveats().
+  const analysis::TestVerdict& test_verdict() const;
   /// Sentences for the caveats that `conclusion` lacks and the scenario does not declare.
   std::vector<std::string> warnings() const;
   /// `conclusion` with the first of those.
@@ -55,8 +57,11 @@ struct Recording {
   std::size_t fact_at(TrueTime at) const;
 
  private:
-  mutable std::once_flag finds_caveats_;
+  void judge_expectations() const;
+
+  mutable std::once_flag judges_;
   mutable std::vector<analysis::Caveat> caveats_;
+  mutable analysis::TestVerdict test_verdict_;
 };
 
 using RecordingPtr = std::shared_ptr<const Recording>;

@@ -100,9 +100,8 @@ Batch do_task(const SweepPlan& plan, const SweepPoint& point, SweepTask task) {
     const Run& one = measured.run;
     if (i == 0) batch.first_digest = one.trace.digest();
     runner.add_to(batch.tally, measured, replication);
-    // It costs further runs, so it is done only where a verdict rests on it.
-    if (plan.is_experiment() || plan.rules.claim || !point.scenario.expect.never.empty())
-      count_longer_run(point.scenario, one, batch.tally.after_end);
+    // Also where no verdict rests on it, since a journal's runs may later decide a claim.
+    count_longer_run(point.scenario, one, batch.tally.after_end);
     if (const auto evidence = sampled_evidence(point.scenario, one, replication, task.earlier)) {
       task.earlier.merge(*evidence);
       batch.tally.evidence.merge(*evidence);

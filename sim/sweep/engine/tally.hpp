@@ -65,7 +65,7 @@ static_assert(hit_count == first_user_check);
 /// With the registered checks, which follow.
 inline std::size_t hits_in_use() { return hit_count + check_numbers().size() - check_count; }
 
-/// What an experiment's runs show if their last holders may finish: further_runs.hpp.
+/// What a sweep's runs show if their last holders may finish: further_runs.hpp.
 struct AfterEnd {
   std::array<std::uint64_t, hit_count> violations{};  ///< by check: runs that violate it only then
   std::uint64_t length_ns = 0;   ///< of a run that shows them all

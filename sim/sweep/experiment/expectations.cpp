@@ -69,6 +69,14 @@ class SweepJudge {
         if (expected.variant.value_or(variant) == variant) judged.push_back(judge_variant(variant, expected));
     }
     if (report_.plan.rules.claim) judged.push_back(judge_claim());
+    // The own run need not exercise a check that the sweep's runs have tested.
+    CheckSet tested;
+    for (const Judged& one : judged)
+      if (!one.points.empty() && one.was_exercised && one.kind != Kind::number) tested |= one.checks;
+    std::erase_if(judged, [&tested](const Judged& one) {
+      return one.points.empty() && one.kind == Kind::never && one.outcome == Outcome::not_exercised &&
+             (one.checks & tested).any();
+    });
     return judged;
   }
 
@@ -314,7 +322,12 @@ std::string summary_of(const std::vector<Judged>& judged) {
             std::count_if(judged.begin(), judged.end(), [&](const auto& each) { return each.outcome == outcome; });
         count > 0)
       counts.push_back(fmt::format("{} {}", count, name_of(outcome)));
-  return judged.empty() ? "" : fmt::format("Expectations: {}.", fmt::join(counts, ", "));
+  std::vector<std::string_view> of_one_run;
+  for (const Judged& one : judged)
+    if (one.points.empty() && one.kind == Kind::number && one.held()) of_one_run.push_back(one.text);
+  const std::string limit =
+      of_one_run.empty() ? "" : fmt::format(" Only the file's own run was tested for {}.", fmt::join(of_one_run, ", "));
+  return judged.empty() ? "" : fmt::format("Expectations: {}.{}", fmt::join(counts, ", "), limit);
 }
 
 }  // namespace lockstep::experiment

@@ -7,6 +7,7 @@
 
 #include "algorithms/user/user_locks.hpp"
 #include "sim/child/lock_command.hpp"
+#include "sim/report/changed_run.hpp"
 #include "sim/scenario/cost/costs.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/sweep/engine/crew.hpp"
@@ -53,7 +54,7 @@ void add_own_run(SweepReport& report, std::size_t jobs, const std::function<bool
   const SweepPlan& plan = report.plan;
   // The user has asked about the changed scenario.
   const bool is_asked = std::any_of(plan.changes.begin(), plan.changes.end(), [](const Change& one) {
-    return one.pointer.starts_with("/expect") && !one.pointer.starts_with("/expect/caveats");
+    return sets_expectation(one) && !one.pointer.starts_with("/experiment");
   });
   Json values = plan.scenario;
   if (is_asked && plan.is_experiment())

@@ -6,7 +6,8 @@
 #include <algorithm>
 
 #include "algorithms/user/user_locks.hpp"
-#include "sim/analysis/expectations.hpp"
+#include "sim/analysis/run_expectations.hpp"
+#include "sim/analysis/test_verdict.hpp"
 #include "sim/analysis/verdict.hpp"
 #include "sim/scenario/program_name.hpp"
 #include "sim/scenario/variation.hpp"
@@ -36,8 +37,17 @@ std::string missed_goal(const Exercise& exercise, const Scenario& scenario, cons
     return run.violations.empty() ? "no check is violated" : "the data is not corrupted";
   Scenario with_goal = scenario;
   with_goal.expect = exercise.goal;
-  for (const JudgedExpectation& judged : judge(with_goal, run, Metrics(run, with_goal)))
-    if (!judged.held()) return fmt::format("expected {}, but {}", judged.text, judged.found);
+  // The author has chosen the bounds of waits for the run's own length, unless the goal says otherwise.
+  if (!exercise.is_goal_stated) std::erase_if(with_goal.expect.never, is_liveness);
+  const Metrics metrics(run, with_goal);
+  analysis::Verdict verdict = analysis::verdict_of(with_goal, run);
+  // A failure has to be in the run that the student shows, but a fix must also last beyond its end.
+  std::vector<JudgedExpectation> judged = exercise.is_fix
+                                              ? analysis::expectations_of(with_goal, run, metrics, verdict).expectations
+                                              : judge(with_goal, run, metrics);
+  for (JudgedExpectation& one : judged) one.was_exercised = true;  // by the unsolved scenario
+  for (const analysis::TestCase& one : analysis::decide(judged, {}, {}, exercise.goal, {}).cases)
+    if (one.status >= analysis::TestCase::Status::not_tested) return one.message;
   return "";
 }
 
