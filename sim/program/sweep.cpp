@@ -248,7 +248,7 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
   }
 
   const StoredPoints stored = only_reports ? stored_points(journal, plan) : StoredPoints{};
-  Schedule schedule(plan, stored_batches(journal, only_reports ? stored.points : points), request.shard);
+  Schedule schedule(plan, stored_batches(journal, plan, only_reports ? stored.points : points), request.shard);
   if (only_reports) {
     if (schedule.next(1) || journal.head.unrecorded[plan.hit] || !stored.settings_are_known)
       return refuse_journal(fmt::format("lacks runs that this sweep needs, and runs of version {} cannot be added to "

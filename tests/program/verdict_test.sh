@@ -192,12 +192,14 @@ pair own-alone 10s 100ms '"expect": {"never": ["two_holders"]}, "experiment": {"
 status 0 "$lockstep" sweep own-alone.json
 says_words 'Expectations: 1 held.'
 
-# Runs that a journal has kept without a claim can decide one later.
+# Runs that a journal has kept without a claim hide nothing from a later one.
 pair late-claim 60s 1s "$late"
 rm -f late.jsonl
-status 0 "$lockstep" sweep late-claim.json --runs 300 --journal late.jsonl
+status 2 "$lockstep" sweep late-claim.json --runs 300 --decide 'lost_update < 5%'
+mv out fresh
+status 0 "$lockstep" sweep late-claim.json --runs 64 --journal late.jsonl
 status 2 "$lockstep" sweep late-claim.json --runs 300 --journal late.jsonl --decide 'lost_update < 5%'
-says_words 'after their end'
+says out "$(grep 'but in' fresh)"
 
 # A fix that only moves the violation past the end of the run solves no exercise.
 cat >slow-job.json <<'JSON'

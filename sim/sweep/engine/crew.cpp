@@ -100,8 +100,10 @@ Batch do_task(const SweepPlan& plan, const SweepPoint& point, SweepTask task) {
     const Run& one = measured.run;
     if (i == 0) batch.first_digest = one.trace.digest();
     runner.add_to(batch.tally, measured, replication);
-    // Also where no verdict rests on it, since a journal's runs may later decide a claim.
-    count_longer_run(point.scenario, one, batch.tally.after_end);
+    if (continues_runs(plan, point))
+      count_longer_run(point.scenario, one, batch.tally.after_end);
+    else
+      ++batch.tally.after_end.not_continued;
     if (const auto evidence = sampled_evidence(point.scenario, one, replication, task.earlier)) {
       task.earlier.merge(*evidence);
       batch.tally.evidence.merge(*evidence);

@@ -155,6 +155,7 @@ void Tally::merge(const Tally& other) {
   for (std::size_t hit = 0; hit < hit_count; ++hit) after_end.violations[hit] += other.after_end.violations[hit];
   after_end.length_ns = std::max(after_end.length_ns, other.after_end.length_ns);
   after_end.unfinished += other.after_end.unfinished;
+  after_end.not_continued += other.after_end.not_continued;
   unserved += other.unserved;
   observed.merge(other.observed);
   evidence.merge(other.evidence);

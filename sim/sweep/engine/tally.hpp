@@ -70,6 +70,7 @@ struct AfterEnd {
   std::array<std::uint64_t, hit_count> violations{};  ///< by check: runs that violate it only then
   std::uint64_t length_ns = 0;   ///< of a run that shows them all
   std::uint64_t unfinished = 0;  ///< runs with intact data, whose expired holder did not finish even then
+  std::uint64_t not_continued = 0;  ///< runs of which none of this is known
 
   std::uint64_t of(std::size_t hit) const { return hit < hit_count ? violations[hit] : 0; }
   friend bool operator==(const AfterEnd&, const AfterEnd&) = default;

@@ -126,6 +126,7 @@ Json json_of(const Tally& tally) {
           {"after_end", after_end},
           {"longer_ns", tally.after_end.length_ns},
           {"unfinished", tally.after_end.unfinished},
+          {"not_continued", tally.after_end.not_continued},
           {"unserved", tally.unserved},
           {"evidence", json_of_evidence(tally.evidence)},
           {"costs", json_of_costs(tally.costs)}};
@@ -192,6 +193,7 @@ std::optional<Tally> tally_from(const Json& json) {
       if (after_end->contains(hit_name(hit))) tally.after_end.violations[hit] = fields.whole(after_end->at(hit_name(hit)));
     fields.read("longer_ns", tally.after_end.length_ns);
     fields.read("unfinished", tally.after_end.unfinished);
+    if (json.contains("not_continued")) fields.read("not_continued", tally.after_end.not_continued);
   }
   if (json.contains("unserved")) fields.read("unserved", tally.unserved);
   if (json.contains("evidence") && !read_evidence(json.at("evidence"), tally.evidence)) return std::nullopt;
