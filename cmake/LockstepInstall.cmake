@@ -45,19 +45,7 @@ if(TARGET lockstep-bench)
 endif()
 
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME library)
-get_property(libraries GLOBAL PROPERTY LOCKSTEP_LIBRARIES)
-install(TARGETS ${libraries} EXPORT lockstepTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
-install(EXPORT lockstepTargets NAMESPACE lockstep:: DESTINATION ${package_folder})
-
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS cmake/installed-headers.txt)
-file(STRINGS cmake/installed-headers.txt headers REGEX "^[a-z]")
-foreach(header ${headers})
-  cmake_path(GET header PARENT_PATH folder)
-  install(FILES ${header} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep/${folder})
-endforeach()
-install(DIRECTORY include/lockstep DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
-install(DIRECTORY ${PROJECT_BINARY_DIR}/compat/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep)
-install(FILES compat/clock_line.hpp compat/lock.hpp compat/operations.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep/compat)
+include(LockstepPublicLibrary)
 
 configure_package_config_file(cmake/lockstepConfig.cmake.in ${CMAKE_CURRENT_BINARY_DIR}/lockstepConfig.cmake
                               INSTALL_DESTINATION ${package_folder})

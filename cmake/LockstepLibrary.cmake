@@ -16,7 +16,7 @@ function(lockstep_sources variable)
 endfunction()
 
 # lockstep_library(NAME [OPTIMISE level] PARTS part... [EXCEPT file...] [HOT level part...] [LINKS target...]): the
-# library lockstep_NAME. HOT parts are optimised more than the rest. compat/ gives each library its public name.
+# library lockstep_NAME. HOT parts are optimised more than the rest.
 #
 # With CMAKE_UNITY_BUILD a library is one translation unit, and its HOT parts a second. Most of the compiler's time goes
 # into headers and their templates, once a unit, so there are few libraries of several folders each.
@@ -35,7 +35,7 @@ function(lockstep_library name)
 
   add_library(lockstep_${name} STATIC ${sources})
   lockstep_unit(${name} "${LIBRARY_OPTIMISE}" ${LIBRARY_LINKS})
-  set_property(GLOBAL APPEND PROPERTY LOCKSTEP_OWN_LIBRARIES ${name})
+  set_target_properties(lockstep_${name} PROPERTIES EXPORT_NAME internal_${name})
   if(hot AND CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT LOCKSTEP_QUICK_BUILD)
     add_library(lockstep_${name}_hot OBJECT ${hot})
     lockstep_unit(${name}_hot ${hot_level} ${LIBRARY_LINKS})
@@ -63,12 +63,10 @@ function(lockstep_unit name level)
   endif()
 endfunction()
 
-# lockstep_publish(NAME [PUBLIC_NAME]): other projects know lockstep_NAME as lockstep::PUBLIC_NAME.
+# lockstep_publish(NAME): other projects know lockstep_NAME as lockstep::NAME.
 function(lockstep_publish name)
-  list(GET ARGV -1 public_name)
-  add_library(lockstep::${public_name} ALIAS lockstep_${name})
-  set_target_properties(lockstep_${name} PROPERTIES EXPORT_NAME ${public_name})
-  set_property(GLOBAL APPEND PROPERTY LOCKSTEP_LIBRARIES lockstep_${name})
+  add_library(lockstep::${name} ALIAS lockstep_${name})
+  set_target_properties(lockstep_${name} PROPERTIES EXPORT_NAME ${name})
 endfunction()
 
 # lockstep_optimise(LEVEL target...): in a release build, LEVEL instead of -O3. -Og compiles fastest: it is for what

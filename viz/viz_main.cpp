@@ -9,7 +9,6 @@
 #include <filesystem>
 #include <iostream>
 
-#include "compat/command_line.hpp"
 #include "sim/child/lock_command.hpp"
 #include "sim/program/common/command_line.hpp"
 #include "sim/program/common/commands.hpp"
@@ -38,7 +37,7 @@ namespace {
 
 struct Options {
   lockstep::viz::ScreenshotOptions shot;
-  std::string size, theme = "dark", at, html, real;
+  std::string size, theme = "dark", at, real;
   lockstep::RunOptionTexts run;
   bool key_table = false;
   float scale = 0;
@@ -143,15 +142,11 @@ int run_viewer(Options& options, const char* called_as) {
       std::cerr << problems;
       return 2;
     }
-  shot.shows_start = shot.scenario.empty() && shot.view.empty() && shot.script.empty() && options.html.empty() && !shot.at &&
+  shot.shows_start = shot.scenario.empty() && shot.view.empty() && shot.script.empty() && !shot.at &&
                      !shot.shows_course && !shot.shows_choose && !shot.presents;
   if (shot.scenario.empty() && shot.view.empty() && !shot.shows_start) {
     const std::vector<lockstep::Topic> topics = lockstep::topics_of(shot.catalogue);
     if (!topics.empty()) shot.scenario = topics.front().files.front();
-  }
-  if (!options.html.empty()) {
-    std::cerr << "lockstep-viz: --html is deprecated; use lockstep export --out FILE.html\n";
-    return run_export(lockstep::compat::html_export(shot.scenario, options.html), called_as);
   }
   if (!shot.out.empty() || !shot.script.empty()) {
     if (const auto problem = lockstep::check_outputs({{"--screenshot", shot.out, lockstep::FileKind::png}})) return refuse(*problem);
@@ -218,7 +213,6 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
   app.add_option_function<std::string>("--lock-command", lockstep::set_lock_command,
                                        "Use a real Redis client library as the lock")
       ->type_name("COMMAND");
-  app.add_option("--html", options.html)->group("");  // deprecated, so not in the help
   app.add_flag("--key-table", options.key_table, "Print all keys and gestures as a Markdown table and exit");
   try {
     app.parse(argc, argv);

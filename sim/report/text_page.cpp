@@ -3,9 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdlib>
-#include <map>
-#include <set>
 
 #include "sim/report/table.hpp"
 
@@ -64,25 +61,6 @@ void TextPage::command(std::string_view label, std::string_view text, std::strin
     line(std::string(label) + plain(text));
   else
     append("  " + std::string(label.substr(0, label.find_last_not_of(' ') + 1)) + '\n' + (columns_of(text) + 2 <= room ? "  " : "") + plain(text) + '\n');
-}
-
-std::string TextPage::in_brief(std::string text) const {
-  if (!console_.is_brief) return text;
-  constexpr std::string_view digits = "0123456789";
-  std::map<std::string, std::set<std::string>> exact;  // by rounded
-  for (std::size_t end = text.find(" s"); end != std::string::npos && end > 0; end = text.find(" s", end + 1)) {
-    const std::size_t point = text.find_last_not_of(digits, end - 1);
-    if (point == std::string::npos || point == 0 || text[point] != '.' || end - point < 4) continue;
-    const std::size_t begin = text.find_last_not_of(digits, point - 1) + 1;
-    const std::string number = text.substr(begin, end - begin);
-    exact[fmt::format("{:.3f}", std::strtod(number.c_str(), nullptr))].insert(number);
-  }
-  for (const auto& [rounded, numbers] : exact) {
-    const std::string old = ' ' + *numbers.begin() + " s";
-    for (std::size_t at = text.find(old); at != std::string::npos && numbers.size() == 1; at = text.find(old, at + 1))
-      text.replace(at + 1, old.size() - 3, rounded);
-  }
-  return text;
 }
 
 std::string TextPage::take() {

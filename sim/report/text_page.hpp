@@ -35,11 +35,7 @@ class TextPage {
 
   /// Begins a part. On a brief console the last parts that are `if_room` go until the page has `screen_lines`.
   void part(Shown shown) { parts_.push_back({text_.size(), shown}); }
-  /// On a brief console, with times in milliseconds unless two would then look alike.
-  std::string in_brief(std::string text) const;
-  /// The same of `brief`, if the console is brief and there is one.
-  std::string in_brief(const std::string& text, const std::string& brief) const { return in_brief(console_.is_brief && !brief.empty() ? brief : text); }
-  /// `brief` as it is, if the console is brief and there is one. Reports use this; in_brief() is for programs of 0.5.0.
+  /// `brief`, if the console is brief and there is one.
   std::string wording(const std::string& text, const std::string& brief) const { return console_.is_brief && !brief.empty() ? brief : text; }
   std::string take();
 

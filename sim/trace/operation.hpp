@@ -26,11 +26,7 @@
 
 namespace lockstep {
 
-#ifdef LOCKSTEP_OLD_OPERATIONS
-#include "compat/operations.hpp"
-#else
 enum class Operation : std::uint8_t {};
-#endif
 inline constexpr Operation no_operation{0};
 inline constexpr std::size_t operations_max = 256;  ///< for tables by operation
 

@@ -100,12 +100,9 @@ lockstep_script_test(archive LONG)
 lockstep_script_test(binary_packages EXHAUSTIVE)
 lockstep_script_test(git_packages EXHAUSTIVE)
 set_tests_properties("program: git_packages" PROPERTIES TIMEOUT 2700)  # it compiles the program twice
-lockstep_script_test(released_programs LONG)
-lockstep_script_test(released_library LONG)
 # They all write the build's install manifest.
-set_tests_properties("program: install" "program: library" "program: package" "program: released_programs"
-                     "program: released_library" "program: installed_program" "program: archive"
-                     "program: binary_packages"
+set_tests_properties("program: install" "program: library" "program: package" "program: installed_program"
+                     "program: archive" "program: binary_packages"
                      PROPERTIES RESOURCE_LOCK installation)
 lockstep_script_test(node_adapter LONG)
 lockstep_script_test(node_application EXHAUSTIVE)
@@ -154,7 +151,7 @@ set_tests_properties("program: printed_settings" PROPERTIES TIMEOUT 2700)
 lockstep_script_test(choose_evidence)
 lockstep_script_test(reported_defects LONG)
 lockstep_script_test(searched_eviction)
-if(TARGET lockstep::confirm)
+if(TARGET lockstep_confirm)
   lockstep_script_test(confirm LONG)
   lockstep_script_test(confirm_cleanup LONG)
   lockstep_script_test(confirm_contract LONG)

@@ -6,7 +6,7 @@ command -v git >/dev/null && command -v ninja >/dev/null || exit 77
 rm -rf origin project built
 mkdir origin project
 
-for part in CMakeLists.txt cmake include api compat sim algorithms viz; do cp -R "$source_folder/$part" origin/; done
+for part in CMakeLists.txt cmake include api sim algorithms viz; do cp -R "$source_folder/$part" origin/; done
 step git -C origin init
 step git -C origin add .
 step git -C origin -c user.name=test -c user.email=test@example.invalid -c commit.gpgsign=false commit -m sources
@@ -18,7 +18,6 @@ FetchContent_Declare(lockstep GIT_REPOSITORY "file://$PWD/origin" GIT_TAG $(git 
 FetchContent_MakeAvailable(lockstep)
 CMAKE
 sed -i -e '/^find_package(lockstep/{r fetch.cmake' -e 'd}' project/CMakeLists.txt
-echo '#include "algorithms/options.hpp"' >>project/main.cpp # a path of 2f03d8b
 
 step "$LOCKSTEP_CMAKE" -S project -B built -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_EXPORT_COMPILE_COMMANDS=ON
 step ninja -C built CMakeFiles/my-lockstep.dir/main.cpp.o

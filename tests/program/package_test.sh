@@ -44,7 +44,7 @@ status 0 root/usr/bin/conformance redis "$source_folder/tests/redis-corpus/strin
 step dpkg-deb --extract package/liblockstep-dev_*.deb root
 status 0 dpkg-deb --field package/liblockstep-dev_*.deb Depends
 for needed in "lockstep (= $version)" libfmt-dev nlohmann-json3-dev; do says out "$needed"; done
-has include/lockstep/lockstep.hpp include/lockstep/compat/lock.hpp
+has include/lockstep/lockstep.hpp include/lockstep/sim/lock/lock.hpp
 # CMake checks that every imported file exists. install_test.sh also compiles and links.
 rm -rf consumer
 step "$LOCKSTEP_CMAKE" -S "$here/consumer" -B consumer -DCMAKE_PREFIX_PATH="$PWD/root/usr"

@@ -58,7 +58,6 @@ fi
 case $release in 2f03d8b | 83a18df) exit 0 ;; esac
 
 archive assignments assignments
-archive programs examples/cpp examples/lua
 set -- adapters/node/package.json adapters/node/src adapters/python/lockstep_adapter \
   examples/node/redlock-5.js examples/node/plain-del.js examples/python
 [ "$release" = 2506326 ] || set -- "$@" adapters/go examples/go/go.mod examples/go/go.sum examples/go/redsync
@@ -67,9 +66,6 @@ case $release in
   *) set -- "$@" adapters/node/test.js adapters/python/lockstep_pytest ;;
 esac
 archive adapters "$@"
-(cd "$prefix/include/lockstep" && find . -type f | cut -c 3- | LC_ALL=C sort) >"$out/headers.txt"
-find "$prefix" -name lockstepTargets.cmake -exec sed -n 's/^add_library(lockstep::\([a-z_]*\) .*/\1/p' {} + |
-  LC_ALL=C sort >"$out/targets.txt"
 
 mkdir searches counterexamples
 # With every fault and timing, later releases take too long over these.

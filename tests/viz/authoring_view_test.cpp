@@ -6,7 +6,7 @@ namespace lockstep::viz {
 TEST_CASE("teacher: a title and a name are typed, and saved in the open file") {
   enter_authors_folder();
   Author user;
-  user.act("panel.editor");
+  user.model().open_editor();
   user.tap("editor/section/names");
   for (const auto& [field, text] : {std::pair("editor/name/alice", "Ada"), std::pair("editor/title", "Week 6")}) {
     user.tap(field);
@@ -26,7 +26,7 @@ TEST_CASE("teacher: a title and a name are typed, and saved in the open file") {
 TEST_CASE("teacher: Save includes the name that is being typed") {
   enter_authors_folder();
   Author user;
-  user.act("panel.editor");
+  user.model().open_editor();
   user.tap("editor/section/names");
   user.tap("editor/name/bob");
   user.key("Ctrl+A");

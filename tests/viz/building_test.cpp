@@ -5,7 +5,6 @@
 
 #include "sim/services/list/words.hpp"
 #include "tests/viz/support.hpp"
-#include "viz/headless/former_actions.hpp"
 #include "viz/panels/editor_sections.hpp"
 #include "viz/shell/right_to_left.hpp"
 
@@ -253,25 +252,6 @@ TEST_CASE("a screen has one Undo, one Save and one switch for fencing, and no op
   CHECK(user.find("lab/algorithm.lost_key/left_out") == nullptr);
   user.tap({"editor/renewal"});
   CHECK(user.find("lab/algorithm.lost_key/left_out") != nullptr);
-}
-
-TEST_CASE("scripts of 0.6.0 find their actions and controls") {
-  Viewer viewer("gc-pause", 1366, 600);  // so that it must scroll
-  std::ifstream names(LOCKSTEP_SOURCE_DIR "/tests/viz/released-actions.txt");
-  int count = 0;
-  for (std::string name; names >> name; ++count) {
-    INFO(name);
-    CHECK((viewer.app().actions().find(name) != nullptr || former_actions().find(name) != nullptr));
-  }
-  CHECK(count > 160);
-  CHECK(
-      play_script(viewer,
-                  "click edit\ndrag editor/algorithm.ttl 0.5 0.75 100 0\nwait\nexpect violations 0\nexpect ghost yes\n"
-                  "do ghost.drop\nexpect first-difference none\nclick editor/undo\nwait\nclick tab/why\nclick why/0\n"
-                  "click tab/branches\nclick branches/1\nwait\nexpect violations 0\nclick tab/lab\nclick "
-                  "lab/seed-next\nwait\nexpect seed 2\n",
-                  "script")
-          .empty());
 }
 
 TEST_CASE("names in other scripts get their own glyphs") {

@@ -74,7 +74,7 @@ TEST_CASE("from nothing to Kleppmann's pause and its fix by fencing, in at most 
   student.save_png(artefact("editor-locks.png"));
   student.tap("palette/redlock");
   CHECK(student.scenario().nodes.size() == 5);
-  student.tap("editor/undo");
+  student.tap("undo");
   student.drop("editor/pause", "alice", 1500ms);
   REQUIRE(student.scenario().faults.size() == 1);
   CHECK(student.model().recording->run.violations.empty());
@@ -93,7 +93,7 @@ TEST_CASE("from nothing to Kleppmann's pause and its fix by fencing, in at most 
 
   const std::string file = artefact("kleppmann.json");
   std::filesystem::remove(file);
-  student.tap("editor/save");
+  student.tap("save");
   student.save_png(artefact("editor-save.png"));
   student.write(file);
   student.key("Enter");
@@ -204,13 +204,12 @@ TEST_CASE("the control of an exercise is visible without scrolling") {
   Student student("gc-pause");
   student.tap("tab/lab");
   student.save_png(artefact("editor-exercise.png"));
-  student.tap("lab/algorithm.fencing");
-  student.tap("lab/storage.checks_fencing_token");
+  student.tap("editor/fencing/writes");
   CHECK_FALSE(student.sees(Check::stale_write));
   student.area("lab/algorithm.ttl");
 
   student.open(catalogue("setnx-crashed-holder"));
-  student.tap("lab/algorithm.name");
+  student.tap("editor/lock");
   student.tap("palette/set-token");
   CHECK(student.scenario().algorithm.name == "set-token");
 
@@ -233,7 +232,7 @@ TEST_CASE("a Lua lock is typed, its errors are shown at their line, and it survi
   student.write("\nx = = 1\n");
   CHECK_THAT(student.model().edit_problem, ContainsSubstring("my-lock.lua:2:"));
   student.area("lua/error-line/2");
-  student.tap("editor/undo");
+  student.tap("undo");
   CHECK(student.model().edit_problem.empty());
 
   student.tap("lua/script");
@@ -242,9 +241,9 @@ TEST_CASE("a Lua lock is typed, its errors are shown at their line, and it survi
   student.area("lua/error-line/14");
   student.save_png(artefact("editor-lua.png"));
   CHECK(student.model().trace().digest() == correct);
-  for (const char* action : {"compare.seed", "lab.odds", "lab.odds", "lab.find-failure", "lab.seed-violating"})
+  for (const char* action : {"compare.seed", "lab.find-failure", "lab.seed-violating"})
     student.did(student.perform(action));
-  student.tap("editor/undo");
+  student.tap("undo");
 
   student.did(student.perform("lab.find-failure"));
   REQUIRE(student.sees(Check::mutual_exclusion));

@@ -407,19 +407,6 @@ TEST_CASE("the first screen and the gallery lead to the shipped experiments") {
   opens("palette/ttl-against-pause", "ttl-against-pause");
 }
 
-TEST_CASE("a released script plots a slider, and sets it to a point with a failing seed") {
-  Researcher user("overrun");
-  user.act("lab.set", R"(/clients/alice/does/2/work={"uniform": ["1s", "14s"]})");
-  user.push("lab/algorithm.ttl/plot");
-  CHECK(user.tooltips().size() == 21);
-  user.push("lab/plot/12.6s");
-  CHECK(user.model().recording->scenario.algorithm.ttl == 12600ms);
-  CHECK_FALSE(user.model().recording->run.violations.empty());
-  CHECK_FALSE(has_experiment(user.save("plotted.json")));
-  user.push("lab/undo");
-  CHECK(user.model().recording->run.seed == 1);
-}
-
 // A file is read in the background, so it can replace the scenario between any two steps of a script.
 TEST_CASE("a comparison ends with its scenario, even if it is asked for again before the next frame") {
   Viewer viewer("overrun");

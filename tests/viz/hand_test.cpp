@@ -155,22 +155,6 @@ TEST_CASE("typing into the filter counts what matches, and no letter is taken fo
   CHECK(viewer.model().theme == theme);
 }
 
-TEST_CASE("a script's bookmark leads back to time, zoom and scale", "[viz]") {
-  Viewer viewer;
-  viewer.model().is_scripted = true;
-  viewer.perform("view.zoom-in", "0.2 0.6");
-  viewer.perform("cursor.set", "10.2s");
-  REQUIRE(viewer.press("Ctrl+3"));
-  const View view = viewer.model().view;
-  const TrueTime at = viewer.model().cursor.at;
-  viewer.perform("scale.next");
-  viewer.perform("view.fit");
-  viewer.perform("cursor.begin");
-  REQUIRE(viewer.press("3"));
-  CHECK(viewer.model().cursor.at == at);
-  CHECK(viewer.model().view.begin == Catch::Approx(view.begin));
-}
-
 TEST_CASE("the palette does what its words say", "[viz]") {
   Viewer viewer;
   REQUIRE(viewer.press("Ctrl+P"));

@@ -44,15 +44,13 @@ TEST_CASE("the TTL is dragged until the pause story holds, and the saved scenari
   CHECK(to_hex(run(*read.scenario).trace.digest()) == digest(viewer));
 
   // One drag is one step back.
-  REQUIRE(viewer.click("lab/undo"));
+  REQUIRE(viewer.click("undo"));
   viewer.settle();
   CHECK(violations(viewer) > 0);
   REQUIRE(viewer.press("Ctrl+Y"));
   viewer.settle();
   CHECK(violations(viewer) == 0);
-  REQUIRE(viewer.perform("panel.branches"));
-  viewer.settle();
-  REQUIRE(viewer.click("branches/0"));
+  REQUIRE(viewer.perform("lab.branch", "0"));
   viewer.settle();
   CHECK(violations(viewer) > 0);
 }
@@ -80,7 +78,7 @@ TEST_CASE("a slider follows the hand although the words above it change with eve
   CHECK(second != third);
   CHECK(digest(viewer) == third);
   CHECK(violations(viewer) == 0);
-  REQUIRE(viewer.click("lab/undo"));
+  REQUIRE(viewer.click("undo"));
   viewer.settle();
   CHECK(violations(viewer) > 0);
 }
@@ -149,7 +147,6 @@ TEST_CASE("actions with arguments that make no sense are answered in words, and 
                                                            {"lab.branch", "99"},
                                                            {"lab.set", "nonsense"},
                                                            {"lab.set", ""},
-                                                           {"lab.odds", "perhaps"},
                                                            {"fault.pause", "nobody 1s 1s"},
                                                            {"fault.pause", "alice cursor soon"},
                                                            {"fault.crash", ""},
@@ -315,10 +312,10 @@ TEST_CASE("state, steps, why and lessons are there for every theme and say somet
     }
   }
   CHECK(viewer.app().marks().find("lab/verdict") != nullptr);
-  viewer.perform("panel.lessons");
+  viewer.perform("file.choose");
   viewer.settle();
   CHECK(viewer.model().lessons.size() > 50);
-  REQUIRE(viewer.click("lessons/next"));
+  REQUIRE(viewer.perform("lessons.next"));
   viewer.settle();
   CHECK(viewer.model().status == Status::showing);
 }
@@ -378,9 +375,6 @@ TEST_CASE("seeds and odds") {
   REQUIRE(viewer.perform("lab.seed-violating"));
   viewer.settle();
   CHECK(violations(viewer) > 0);
-  REQUIRE(viewer.perform("lab.odds", "on"));
-  viewer.settle();
-  CHECK(viewer.model().notice == "fails in 200 of 200 runs");
 }
 
 TEST_CASE("a view file opens the same run at the same place") {
@@ -421,10 +415,9 @@ TEST_CASE("a view file opens as the very picture that was saved, with a previous
   };
   using Steps = std::vector<std::pair<std::string, std::string>>;
   const std::vector<std::pair<std::string, Steps>> sessions = {
-      {"gc-pause", {{"view.zoom-in", ""}, {"cursor.set", "3s"}, {"bookmark.set-3", ""}, {"theme.toggle", ""}}},
+      {"gc-pause", {{"view.zoom-in", ""}, {"cursor.set", "3s"}, {"theme.toggle", ""}}},
       {"gc-pause", {{"lab.set", "/algorithm/ttl=45s"}, {"view.zoom-in", ""}, {"filter.set", "alice"}}},
       {"gc-pause", {{"lab.set", "/algorithm/ttl=45s"}, {"lab.set", "/algorithm/ttl=50s"}}},
-      {"gc-pause", {{"lab.set", "/algorithm/ttl=45s"}, {"ghost.drop", ""}}},
       {"gc-pause", {{"lab.set", "/algorithm/ttl=45s"}, {"lab.undo", ""}}},
       {"gc-pauses", {{"lab.seed", "7"}, {"lab.seed", "8"}, {"scale.next", ""}}},
       {"flash-sale-token", {{"view.scroll", "12"}, {"range.set", "3s 9s"}}},

@@ -139,17 +139,4 @@ TEST_CASE("workspace: Save as and More have the timeline's SVG") {
   }
 }
 
-TEST_CASE("workspace: a script of 0.7.0 goes between stage, stepping and timeline as it did") {
-  Viewer viewer("redlock-pause-after-check", 1366, 768);
-  viewer.model().is_scripted = true;
-  CHECK(play_script(
-            viewer,
-            "click present\nclick present/all\nclick by-hand\nwait\nclick by-hand/next\nclick by-hand/restart\ndo "
-            "schedule.toggle\n"
-            "click present/next\nclick by-hand\nclick present\nclick more\nclick tab/events\nclick next-violation\n"
-            "expect cursor > 10\nclick scale\nexpect scale linear\nclick theme\nexpect theme light\n",
-            "script")
-            .empty());
-}
-
 }  // namespace lockstep::viz

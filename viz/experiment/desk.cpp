@@ -13,14 +13,13 @@
 namespace lockstep::viz {
 namespace {
 
-/// A script goes on to use the names of the variants, so they stay as released.
-Json first_experiment(const Json& scenario, const std::string& file, bool is_scripted) {
+Json first_experiment(const Json& scenario, const std::string& file) {
   Json first = {{"runs", 200},
-                {"variants", VariantMaker(scenario, file).first_variants(is_scripted)},
+                {"variants", VariantMaker(scenario, file).first_variants()},
                 {"checks", Json::array({"two_holders"})}};
   if (first["variants"].empty()) first.erase("variants");
   if (scenario.contains("storage") || scenario.contains("stores")) first["checks"].push_back("data");
-  if (!is_scripted) first["metrics"] = Json::array({"served"});
+  first["metrics"] = Json::array({"served"});
   return first;
 }
 
@@ -96,8 +95,7 @@ void ExperimentDesk::refresh() {
   if (!lab_->has_scenario() || edited_ == lab_->branches().json()) return;
   Json version = edited_ = lab_->branches().json();
   if (!proposal_.is_null()) version["experiment"] = proposal_;
-  if (!has_experiment(version))
-    version["experiment"] = first_experiment(lab_->file_form(version), lab_->file(), is_scripted_);
+  if (!has_experiment(version)) version["experiment"] = first_experiment(lab_->file_form(version), lab_->file());
   Json next = lab_->file_form(version);
   if (next == file_ && (runner_.is_busy() || runner_.is_complete())) return;
   file_ = std::move(next);
@@ -113,19 +111,11 @@ bool ExperimentDesk::open(Model& model) {
   if (model.screen == Screen::run) {
     if (model.is_visiting && !model.may_leave([this, &model] { open(model); })) return false;
     lab_->end_visit(model);
-    propose(model, nullptr);
+    proposal_ = edited_ = nullptr;
   }
   model.go_to(Screen::experiment);
   refresh();
   return true;
-}
-
-void ExperimentDesk::propose(Model& model, Json experiment) {
-  is_scripted_ = model.is_scripted;
-  proposal_ = std::move(experiment);
-  edited_ = nullptr;
-  model.go_to(Screen::experiment);
-  refresh();
 }
 
 void ExperimentDesk::adopt_proposal() {

@@ -29,8 +29,6 @@ class ExperimentDesk {
 
   /// Shows the scenario's experiment, or proposes one. False: there is no scenario.
   bool open(Model& model);
-  /// Shows this one instead, without an edit. Null: the scenario's own again.
-  void propose(Model& model, Json experiment);
   void adopt_proposal();
   /// file() with another "variants", "runs" and so on; an empty one is left out.
   Json with_part(const char* key, const Json& value) const;
@@ -55,7 +53,6 @@ class ExperimentDesk {
   LabDeskPtr lab_;
   RunComparison comparison_;
   Json proposal_;
-  bool is_scripted_ = false;
   Json edited_, file_;  // the lab's version, and what was made of it
   std::uint64_t openings_ = 0, version_ = 0;
   struct Opened {
@@ -70,6 +67,5 @@ class ExperimentDesk {
 
 /// In form_actions.cpp and slider_actions.cpp.
 void add_form_actions(ActionList& list, ExperimentDesk& desk);
-void add_slider_actions(ActionList& list, ExperimentDesk& desk);
 
 }  // namespace lockstep::viz

@@ -70,7 +70,6 @@ class ExperimentPanel final : public Panel {
          .run = [this](Model& model, const std::string& file) { save_chart(model, file, ".png", slide_png); },
          .argument_hint = "[FILE]"});
     add_form_actions(list, desk_);
-    add_slider_actions(list, desk_);
     desk_.comparison().add_actions(list);
   }
 

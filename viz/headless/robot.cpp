@@ -4,8 +4,6 @@
 #include <thread>
 #include <tuple>
 
-#include "viz/headless/former_actions.hpp"
-#include "viz/headless/former_controls.hpp"
 #include "viz/panels/editor_sections.hpp"
 #include "viz/shell/panels.hpp"
 
@@ -45,12 +43,7 @@ void Robot::open(const std::string& path, const std::vector<Change>& changes) {
 }
 
 bool Robot::perform(const std::string& action, const std::string& argument) {
-  const Action* const former = former_actions().find(action);
-  if (former != nullptr) {
-    model().notice.clear();
-    former->run(model(), argument);
-  }
-  const bool is_done = former != nullptr || app_.perform(action, argument);
+  const bool is_done = app_.perform(action, argument);
   session_.work();
   frames(1);
   return is_done;
@@ -103,7 +96,6 @@ const Control* Robot::find(const std::string& control) {
     frames(2);
   }
   if (const Control* const found = app_.marks().find(control)) return found;
-  if (const std::string name = present_name_of(control); name != control) return find(name);
   if (const Control* const found = find_in_menu(control)) return found;
   if (const Screen screen = model().screen; screen != Screen::run && !model().palette_is_open) {
     if (control.starts_with("experiment/") || control.starts_with("compare/")) return nullptr;
@@ -127,7 +119,7 @@ const Control* Robot::find(const std::string& control) {
 const Control* Robot::scroll_to(const std::string& control) {
   const Control* found = find(control);
   if (const TabStop* const stop = app_.marks().focus.find(control);
-      stop != nullptr && model().is_scripted && model().is_scheduling() && (stop->area.top < stop->clip.top || stop->area.bottom > stop->clip.bottom)) {
+      stop != nullptr && model().is_scheduling() && (stop->area.top < stop->clip.top || stop->area.bottom > stop->clip.bottom)) {
     perform("focus.set", control);  // which scrolls
     frames(2);
     return find(control);
@@ -161,14 +153,6 @@ bool Robot::point_at(const std::string& control, float x_part, float y_part) {
 bool Robot::hover(const std::string& control, float x_part, float y_part) { return point_at(control, x_part, y_part); }
 
 bool Robot::click(const std::string& control, float x_part, float y_part, int button) {
-  // These buttons used to stay in view, so that a second click closed what the first had opened.
-  if ((control == "help" && model().help_is_open) || (control == "palette" && model().palette_is_open)) return perform(control + ".toggle");
-  if (const std::optional<Intent> intent = intent_of_former(control); intent && app_.marks().find(control) == nullptr) {
-    model().palette_is_open = false;
-    perform(intent->action, intent->argument);
-    frames(3);
-    return true;
-  }
   if (!point_at(control, x_part, y_part)) return false;
   compat::set_button(ImGui::GetIO(), button, true);
   frames(2);
@@ -225,9 +209,6 @@ bool Robot::wheel(const std::string& control, float x_part, float y_part, float 
 bool Robot::press(const std::string& text) {
   const Chord chord = chord_named(text);
   if (chord.key == Key::none) return false;
-  if (model().is_scripted && !model().shows_page() && !compat::wants_letters(ImGui::GetIO()))
-    for (const Action& former : former_actions().all())
-      if (former.keys == std::vector{text}) return perform(former.name);
   ImGuiIO& io = ImGui::GetIO();
   compat::set_modifiers(io, chord.modifiers);
   compat::set_key(io, chord.key, true);

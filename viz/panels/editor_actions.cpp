@@ -129,10 +129,8 @@ void add_scenario_actions(ActionList& list, const LabDeskPtr& lab) {
             .keys = {"Ctrl+N"},
             .run = [lab](Model& model, const std::string& argument) { begin_new_scenario(model, *lab, argument); },
             .argument_hint = "[discard]",
-            .offers = [](const Model& model) -> std::vector<Offer> {
-              // Released scripts go on with the dialog and the same scenario.
-              return {{.action = model.is_scripted ? "scenario.save-as" : "scenario.save-and-new",
-                       .label = "Save my edits first"},
+            .offers = [](const Model& /*model*/) -> std::vector<Offer> {
+              return {{.action = "scenario.save-and-new", .label = "Save my edits first"},
                       {.action = "scenario.new", .argument = "discard", .label = "Discard my edits"}};
             }});
   list.add(
@@ -159,9 +157,6 @@ void add_scenario_actions(ActionList& list, const LabDeskPtr& lab) {
               else
                 model.begin_editing();
             }});
-  list.add_unlisted({.name = "panel.editor", .title = "Open the editor", .run = [](Model& model, const auto&) {
-                       model.open_editor();
-                     }});
   list.add_unlisted({.name = "editor.section",
                      .title = "Unfold a section of the editor",
                      .run = [](Model& model, const std::string& name) { model.editor_section = name; },

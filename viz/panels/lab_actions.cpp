@@ -122,7 +122,6 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             },
             "NUMBER",
             [lab](const Model&) { return version_offers(lab->branches()); }});
-  list.add_unlisted({"panel.branches", "List the versions", {}, "", [](Model& m, const std::string&) { m.open_palette("lab.branch"); }, ""});
   list.add({"lab.seed",
             "Run with a given seed",
             {},

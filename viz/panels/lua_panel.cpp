@@ -53,8 +53,8 @@ class LuaPanel final : public Panel {
       is_open_ = true;
       lab_->apply(model, with_client);
       use(model, starter_lua_lock(), "");
-      // The starter is none of the user's work. Released scripts answer the question that New asks about it.
-      if (!model.is_scripted) model.document.saved = lab_->branches().json();
+      // The starter is none of the user's work.
+      model.document.saved = lab_->branches().json();
     }
     const std::optional<LuaLock> lock = lab_->has_scenario() ? lua_lock_of(lab_->branches().json()) : std::nullopt;
     has_script_ = lock.has_value();

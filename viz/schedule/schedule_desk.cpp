@@ -60,7 +60,6 @@ void ScheduleDesk::add_actions(ActionList& list) {
               if (!model.has_run() || model.is_read_only()) return;
               if (!model.is_scheduling()) return model.step_by_hand();
               model.steps_by_hand = false;
-              if (model.is_scripted) model.present();  // released scripts go on with the stage
             }});
   using Where = std::function<std::optional<TrueTime>(const schedule::Events&, TrueTime)>;
   const auto add = [&](const char* name, const char* title, const std::vector<std::string>& keys, const Where& where) {

@@ -62,8 +62,7 @@ void draw_confirmation(Model& model, Ui& ui, const Area& window) {
 }
 
 void draw_failed_write(Model& model, Ui& ui, const Area& window) {
-  // It would cover controls that a script goes on to click.
-  if (model.failed_write.reason.empty() || model.is_scripted) return;
+  if (model.failed_write.reason.empty()) return;
   place_message_box(ui, window, window.bottom - ui.em(5), 1);
   ImGui::PushStyleColor(ImGuiCol_WindowBg, vec(mixed(ui.look.raised, ui.look.danger, 0.3)));
   ImGui::Begin("##failed-write", nullptr, message_box_flags | ImGuiWindowFlags_NoFocusOnAppearing);

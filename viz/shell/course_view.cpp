@@ -177,7 +177,7 @@ void CourseView::draw_list(Model& model, Ui& ui) {
   if (button(ui, "course/viewer", "Full viewer")) {
     model.shows_course = false;
     // Behind the list is the last puzzle. The first screen has the user's own work.
-    if (model.is_scheduling() && !model.is_scripted) ui.ask("start.open");
+    if (model.is_scheduling()) ui.ask("start.open");
   }
   if (chosen) open_lesson(*chosen);
 }

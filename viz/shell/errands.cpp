@@ -191,8 +191,8 @@ void Errands::begin_opening(const std::string& path, const std::vector<Change>& 
   path_before_ = app_.model.path;
   app_.model.path = wanted_ = path;
   is_reloading_ = false;
-  // web/site/puzzle.js fills a browser's folder. In released scripts, a link is no puzzle and its files are called "link".
-  const std::string puzzles = !has_threads ? "/puzzles" : app_.model.is_scripted ? "" : app_.model.course;
+  // web/site/puzzle.js fills a browser's folder.
+  const std::string puzzles = !has_threads ? "/puzzles" : app_.model.course;
   meter_ = std::make_shared<Meter>();
   opening_ = run_in_background([path, changes, puzzles, catalogue = app_.model.catalogue, meter = meter_] {
     return changes.empty() ? read_and_run(path, catalogue, puzzles, *meter) : run_changed(path, changes, *meter);

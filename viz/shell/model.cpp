@@ -44,7 +44,7 @@ std::string document_name(const Model& model) {
 
 std::string export_path(const Model& model, const std::string& file, const char* ending) {
   if (!file.empty()) return file;
-  // Released scripts count on the name that was opened, also after a save.
+  // A script must know the names of its files beforehand.
   return (!model.recording ? "lockstep" : model.is_scripted ? model.recording->scenario.name : document_name(model)) + ending;
 }
 
@@ -219,8 +219,8 @@ void Model::show(RecordingPtr next) {
   has_unsaved_edits = false;
   question.reset();
   menu.clear();
-  if (has_run() && shows_start() && !is_scripted) stop_presenting();  // the user has not asked to present
-  steps_by_hand = steps_by_hand && is_scripted;  // released scripts go on stepping
+  if (has_run() && shows_start()) stop_presenting();  // the user has not asked to present
+  steps_by_hand = false;
   tried_fix.reset();
   awaited_view.reset();
   outcome = {};

@@ -185,7 +185,7 @@ struct Model {
 
   // Files.
   Document document;
-  bool is_scripted = false;         ///< by --gui-script
+  bool is_scripted = false;         ///< by --gui-script, which is never asked and replaces no open file
   bool save_ends_document = false;  ///< the save that is being named comes before a new scenario
   std::optional<Confirmation> question;
   FailedWrite failed_write;

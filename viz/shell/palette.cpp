@@ -142,8 +142,7 @@ void draw_other_forms(Model& model, Ui& ui) {
     if (!button(ui, name, label, true, hint)) return;
     // The proposed name is that of a scenario, so any other one is the user's wish.
     const std::string& typed = model.palette_text;
-    const bool is_named =
-        !model.is_scripted && !typed.empty() && (has_extension(typed, ending) || !is_json_file_name(typed));
+    const bool is_named = !typed.empty() && (has_extension(typed, ending) || !is_json_file_name(typed));
     ui.ask(action, !is_named ? "" : has_extension(typed, ending) ? typed : typed + ending);
     model.palette_is_open = false;
   };

@@ -33,8 +33,6 @@ void PresentView::add_actions(ActionList& list) {
             .title = "Present: the stage fills the window",
             .keys = {"F2"},
             .run = [](Model& model, const std::string&) {
-              // In released scripts it leads from the first screen, and from stepping by hand, to the timeline.
-              if (model.is_scripted && (model.is_presenting || model.is_scheduling())) return model.stop_presenting();
               if (!model.is_presenting || model.shows_start() || model.shows_page()) return model.present();
               model.is_presenting = model.is_playing = false;
             }});

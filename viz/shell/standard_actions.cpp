@@ -355,7 +355,6 @@ void add_looks(ActionList& list) {
             "click on a merged lane's name",
             [](Model& m, const std::string&) { m.shows_all_lanes = !m.shows_all_lanes; },
             ""});
-  list.add_unlisted({"ghost.drop", "Forget the previous run", {}, "", [](Model& m, const std::string&) { m.previous = nullptr; }, ""});
   list.add({"panels.toggle",
             "Show or hide the panels",
             {"B"},
@@ -406,7 +405,6 @@ void add_files(ActionList& list) {
   };
   list.add({"file.open", "Open a scenario", {}, "drop a file on the window", wish(Wish::Action::open), "FILE", file_offers});
   list.add({"file.choose", "Choose a file, or search the catalogue", {"Ctrl+O"}, "", choose_file, "[FOLDER]"});
-  list.add_unlisted({"panel.lessons", "Show the catalogue", {}, "", choose_file, ""});
   list.add({"lessons.next", "Next scenario of the catalogue", {"Shift+N"}, "", wish(Wish::Action::open_next), ""});
   list.add({"lessons.previous", "Previous scenario of the catalogue", {"Shift+P"}, "", wish(Wish::Action::open_previous), ""});
   list.add({"course.open", "Take the course", {}, "", wish(Wish::Action::open_course), "[FOLDER]"});

@@ -8,7 +8,6 @@
 #include <fstream>
 #include <ostream>
 
-#include "compat/command_line.hpp"
 #include "sim/input/file_names.hpp"
 #include "sim/input/plain_text.hpp"
 #include "sim/input/scanning.hpp"
@@ -107,9 +106,8 @@ FoundFiles find_scenarios(const std::vector<std::string>& paths, const std::stri
   FoundFiles found;
   std::vector<std::string> wanted = paths;
   if (wanted.empty()) wanted.push_back(catalogue_folder(program_folder));
-  for (std::string& path : wanted) {
+  for (const std::string& path : wanted) {
     std::error_code error;
-    if (!fs::exists(path, error)) path = compat::moved_from_catalogue(path, catalogue_folder(program_folder)).value_or(path);
     if (fs::is_directory(path, error)) {
       const ScenarioListing listing = scenarios_below(path);
       if (!listing.error.empty()) {

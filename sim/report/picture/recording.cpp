@@ -7,7 +7,6 @@
 #include "sim/analysis/run_expectations.hpp"
 #include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/report/picture/excerpt.hpp"
-#include "sim/report/picture/reason.hpp"
 #include "sim/report/picture/run_until.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -54,7 +53,7 @@ Recording::Recording(Scenario of, Run recorded)
       scene(run.trace, story, run.violations, scenario, run.is_real),
       verdict(is_whole(run) ? analysis::verdict_with_breach(scenario, run) : analysis::verdict_of(scenario, run)),
       conclusion(verdict.conclusion),
-      headline(headline_of(run.violations)),
+      headline(headline_violation(run.violations)),
       cause(headline && !run.is_real
                 ? std::optional(tested_cause_of(scenario, run, story, run.violations[*headline], recording_tested_events_max))
                 : std::nullopt),

@@ -232,7 +232,6 @@ class Search {
             events_max,
             [this] { return should_stop(); },
             &retiming_,
-            nullptr,
             static_cast<std::int64_t>(timing),
             has_idle_tail_,
             &judging_,

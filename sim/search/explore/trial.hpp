@@ -40,8 +40,7 @@ struct TrialSetup {
   std::uint64_t events_max;
   std::function<bool()> should_stop;
   const Retiming* retiming = nullptr;
-  const Reference* reference = nullptr;  ///< no longer used
-  std::int64_t timing = 0;               ///< the number of that of `base`; zero: the scenario's own
+  std::int64_t timing = 0;  ///< the number of that of `base`; zero: the scenario's own
   bool has_idle_tail = false;
   const Judging* judging = nullptr;  ///< nullptr: every failure counts as the lock's own
   std::int64_t program = 0;          ///< its number

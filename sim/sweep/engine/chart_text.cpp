@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "sim/report/exports/markup.hpp"
-#include "sim/report/table.hpp"
 #include "sim/report/chart_scale.hpp"
 #include "sim/scenario/value_list.hpp"
 
@@ -28,12 +27,6 @@ std::string rounded_label(const std::string& text) {
 
 std::string escaped(std::string_view text) { return markup::xml_escaped(text); }
 
-std::string coordinate(double value) {
-  std::string text = fmt::format("{:.1f}", value);
-  if (text.size() > 2 && text.substr(text.size() - 2) == ".0") text.resize(text.size() - 2);
-  return text == "-0" ? "0" : text;
-}
-
 std::string axis_label(const Json& value) {
   const auto inside = [](const Json& member) {
     return member.is_primitive() ? rounded_label(label_of(member)) : axis_label(member);
@@ -49,37 +42,6 @@ std::string axis_label(const Json& value) {
     return text;
   }
   return rounded_label(label_of(value));
-}
-
-std::vector<std::string> label_lines(const Json& value, std::size_t columns) {
-  constexpr std::size_t lines_max = 3;
-  std::vector<std::string> lines = wrapped(axis_label(value), columns);
-  if (lines.size() > lines_max) {
-    lines.resize(lines_max);
-    lines.back() += " ...";
-  }
-  for (std::string& line : lines) line = shortened(line, columns);
-  return lines;
-}
-
-std::string text_in_lines(double x, double y, const std::vector<std::string>& lines) {
-  constexpr double line_height = 14;
-  std::string svg;
-  for (std::size_t i = 0; i < lines.size(); ++i)
-    svg += fmt::format("<text class=\"tick\" x=\"{}\" y=\"{}\" text-anchor=\"middle\">{}</text>\n", coordinate(x),
-                       coordinate(y + line_height * static_cast<double>(i)), escaped(lines[i]));
-  return svg;
-}
-
-std::string chart_opening(std::string_view title, std::string_view description, double width, double height) {
-  return fmt::format(
-      "<svg viewBox=\"0 0 {} {}\" role=\"img\" class=\"chart\" xmlns=\"http://www.w3.org/2000/svg\">"
-      "<title>{}</title><desc>{}</desc>\n",
-      coordinate(width), coordinate(height), escaped(title), escaped(description));
-}
-
-std::string linked(const std::string& href, const std::string& element) {
-  return href.empty() ? element : "<a href=\"" + href + "\">" + element + "</a>";
 }
 
 }  // namespace lockstep

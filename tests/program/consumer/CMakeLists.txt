@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
 project(consumer LANGUAGES CXX)
-find_package(lockstep REQUIRED)
+find_package(lockstep 0.8 REQUIRED) # a project that was written for an earlier release
 add_executable(consumer main.cpp)
-target_link_libraries(consumer PRIVATE lockstep::check)
+target_link_libraries(consumer PRIVATE lockstep::lockstep)

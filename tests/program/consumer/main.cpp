@@ -1,12 +1,15 @@
-// The smallest program that uses an installed Lockstep: an empty trace, and what the checks say about it.
+// A program that includes what the manual names, and runs a scenario of the installed catalogue.
 #include <iostream>
+#include <lockstep/lockstep.hpp>
 
-#include "sim/check/verdict.hpp"
+#include "algorithms/redis/common.hpp"
+#include "algorithms/registry.hpp"
+#include "sim/lock/patience.hpp"
+#include "sim/services/etcd/requests.hpp"
 
 int main() {
-  lockstep::Trace trace;
-  trace.append({.kind = lockstep::FactKind::ended});
-  const bool sound = lockstep::check_all(trace, {}).empty();
-  std::cout << lockstep::name_of(lockstep::Check::lease_overlap) << (sound ? " kept\n" : " broken\n");
-  return sound ? 0 : 1;
+  const lockstep::RunResult result =
+      lockstep::Simulation::load(LOCKSTEP_CATALOGUE_FOLDER "/2-whose-lock/overrun.json").run();
+  std::cout << result.report;
+  return result.meets_expectations ? 0 : 1;
 }

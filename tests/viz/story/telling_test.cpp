@@ -1,9 +1,9 @@
 // Narration, questions, causes, search and differences of catalogue stories.
 #include <catch2/catch_test_macros.hpp>
 
+#include "sim/analysis/cause/cause.hpp"
 #include "told_run.hpp"
 #include "viz/story/filter.hpp"
-#include "sim/report/picture/reason.hpp"
 #include "sim/report/telling/narration.hpp"
 #include "viz/story/pattern.hpp"
 #include "viz/story/questions.hpp"
@@ -79,7 +79,7 @@ TEST_CASE("a client that ignores a failed acquire is the cause, whether it enter
   const ToldRun run(*read.scenario);
   REQUIRE(run.one.violations.size() == 2);
   for (const Violation& violation : run.one.violations)
-    CHECK(contains(picture::reason_of(run.one.trace, run.story, violation), "b failed to acquire \"job\" at "));
+    CHECK(contains(describe(run.one.trace, cause_of(run.one.trace, run.story, violation)), "b failed to acquire \"job\" at "));
   CHECK(contains(all_text(narrate(run.told())), "b enters the critical section without holding \"job\"."));
 }
 

@@ -115,17 +115,6 @@ std::string setting_title(const Json& scenario, const std::string& pointer) {
   return label_of(experiment_part(scenario, "labels").value(pointer, Json(axis_title(pointer, scenario))));
 }
 
-std::vector<Json> values_along(const Parameter& slider) {
-  constexpr int steps = 20;
-  const long present = std::lround(position_of(slider, slider.value) * steps);
-  std::vector<Json> values;
-  for (int i = 0; i <= steps; ++i)
-    values.push_back(
-        json_value(slider, i == present ? slider.value : value_at(slider, static_cast<double>(i) / steps)));
-  sort_values(values);
-  return values;
-}
-
 std::vector<Json> valid_values(Json scenario, const std::string& file, const std::string& pointer,
                                std::vector<Json> values) {
   Json variants = experiment_part(scenario, "variants");

@@ -20,9 +20,6 @@ std::vector<VariableSetting> variable_settings(const Json& scenario, const std::
 /// What the charts call it.
 std::string setting_title(const Json& scenario, const std::string& pointer);
 
-/// 21 values along a slider, one of which is its present one.
-std::vector<Json> values_along(const Parameter& slider);
-
 /// Those with which all variants of the scenario's experiment are valid.
 std::vector<Json> valid_values(Json scenario, const std::string& file, const std::string& pointer,
                                std::vector<Json> values);

@@ -237,10 +237,10 @@ std::vector<std::string> VariantMaker::locks() const {
   return names;
 }
 
-Json VariantMaker::first_variants(bool has_released_names) const {
+Json VariantMaker::first_variants() const {
   Fencing fencing = scenario_ ? fencing_in(to_json(*scenario_)) : Fencing::writes;
   if (fencing == Fencing::off) fencing = has_reads_to_fence(json_) ? Fencing::reads_and_writes : Fencing::writes;
-  const char* const ending = has_released_names ? released_fencing_ending : ending_for(fencing);
+  const char* const ending = ending_for(fencing);
   Json variants = Json::object();
   for (const std::string& name : {own_lock_, own_lock_ + ending})
     if (MadeVariant made = make(name); made.problem.empty()) variants[name] = std::move(made.overrides);

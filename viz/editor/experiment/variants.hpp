@@ -18,7 +18,7 @@ namespace lockstep::viz {
 
 /// A variant's name is its lock's, followed by this or by the ending of a FencingChoice.
 inline constexpr const char* renewal_ending = " + renewal";
-/// Of stored experiments and scripts: fenced as the scenario is, or else with reads and writes.
+/// Of stored experiments: fenced as the scenario is, or else with reads and writes.
 inline constexpr const char* released_fencing_ending = " + fencing";
 
 struct MadeVariant {
@@ -37,7 +37,7 @@ class VariantMaker {
   /// The scenario's own, those that are usually compared, and those that the experiment names.
   std::vector<std::string> locks() const;
   /// The scenario's lock alone and with its own fencing, or else with as much as it can have.
-  Json first_variants(bool has_released_names = false) const;
+  Json first_variants() const;
 
  private:
   std::vector<Json> server_choices(const Algorithm& lock) const;
