@@ -12,7 +12,7 @@ include(Catch)
 add_library(test_headers OBJECT ${PROJECT_SOURCE_DIR}/cmake/precompiled.cpp)
 target_link_libraries(test_headers PRIVATE lockstep_core Catch2::Catch2 nlohmann_json::nlohmann_json)
 target_precompile_headers(test_headers PRIVATE <catch2/catch_test_macros.hpp> ${PROJECT_SOURCE_DIR}/cmake/precompiled.hpp
-                          ${PROJECT_SOURCE_DIR}/sim/model/world.hpp ${PROJECT_SOURCE_DIR}/sim/scenario/run.hpp)
+                          ${PROJECT_SOURCE_DIR}/sim/model/world.hpp ${PROJECT_SOURCE_DIR}/lab/scenario/run.hpp)
 
 # lockstep_tests(NAME [FOLDERS folder...] [LINKS target...]): by default from the folder NAME. Even a small program takes
 # seconds to compile and link, so related folders share one.
@@ -61,7 +61,7 @@ lockstep_tests(report FOLDERS report report/picture report/stage LINKS lockstep_
 if(TARGET lockstep_confirm)
   lockstep_tests(real_code FOLDERS confirm application LINKS lockstep_confirm)
 endif()
-lockstep_tests(viz_model FOLDERS viz/story viz/lab viz/oracle LINKS lockstep_viz_lab)
+lockstep_tests(viz_model FOLDERS viz/story viz/rerun viz/oracle LINKS lockstep_viz_lab)
 target_sources(test-viz_model PRIVATE viz/oracle/statements.cpp viz/oracle/truth.cpp)
 set_source_files_properties(viz/oracle/truth.cpp teach/schedule/network_truth.cpp
                             PROPERTIES COMPILE_OPTIONS -fno-access-control SKIP_PRECOMPILE_HEADERS ON)
@@ -118,11 +118,11 @@ add_subdirectory(determinism)
 # The tests of all that reads users' files and runs their scripts, without the rest of the program. determinism/ builds
 # them with the sanitizers.
 if(LOCKSTEP_SANITIZE)
-  file(GLOB readers CONFIGURE_DEPENDS measurements/*_test.cpp teach/classroom/*_test.cpp ../sim/scenario/link/*.cpp)
+  file(GLOB readers CONFIGURE_DEPENDS measurements/*_test.cpp teach/classroom/*_test.cpp ../lab/scenario/link/*.cpp)
   add_executable(test-inputs EXCLUDE_FROM_ALL ${readers} scenario/reader_test.cpp scenario/units_test.cpp
                  algorithms/user/lua_file_test.cpp algorithms/user/lua_sandbox_test.cpp algorithms/user/parsers_test.cpp
-                 teach/grade/link_test.cpp ../sim/teach/classroom/archive.cpp ../sim/teach/classroom/entry_name.cpp
-                 ../sim/teach/classroom/handed_file.cpp)
+                 teach/grade/link_test.cpp ../lab/teach/classroom/archive.cpp ../lab/teach/classroom/entry_name.cpp
+                 ../lab/teach/classroom/handed_file.cpp)
   target_link_libraries(test-inputs PRIVATE lockstep_scenario PkgConfig::LIBZIP Iconv::Iconv ZLIB::ZLIB Catch2::Catch2WithMain)
   target_precompile_headers(test-inputs REUSE_FROM test_headers)
   target_compile_definitions(test-inputs PRIVATE LOCKSTEP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")

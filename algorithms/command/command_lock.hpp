@@ -9,8 +9,8 @@
 #include "algorithms/command/alarm.hpp"
 #include "algorithms/command/sockets.hpp"
 #include "algorithms/user/held_leases.hpp"
-#include "sim/child/lock_command.hpp"
-#include "sim/child/protocol.hpp"
+#include "algorithms/command/child/lock_command.hpp"
+#include "algorithms/command/child/protocol.hpp"
 #include "sim/lock/options.hpp"
 
 namespace lockstep {

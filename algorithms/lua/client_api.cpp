@@ -3,7 +3,7 @@
 #include <cmath>
 
 #include "algorithms/lua/lua_lock.hpp"
-#include "sim/child/child_process.hpp"
+#include "algorithms/command/child/child_process.hpp"
 #include "sim/kernel/lock_error.hpp"
 
 namespace lockstep::lua_lock {

@@ -14,11 +14,11 @@
 #include <type_traits>
 #include <vector>
 
-#include "sim/analysis/verdict.hpp"
+#include "lab/analysis/verdict.hpp"
 #include "sim/lock/lock.hpp"
 #include "sim/lock/options.hpp"
-#include "sim/report/interval.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/report/interval.hpp"
+#include "lab/scenario/run.hpp"
 #include "sim/services/redis/requests.hpp"
 
 // The CMake package defines it.

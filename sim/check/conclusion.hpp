@@ -28,7 +28,7 @@ Harm harm_of(std::span<const Violation> violations);
 
 /// One sentence: "Mutual exclusion violated, but the data is intact: the store rejected alice's stale write."
 std::string conclusion_of(const Trace& trace, std::span<const Violation> violations);
-/// The same with a more specific term for stuck_lock, which sim/analysis/cause/cause_verdict.hpp derives from the cause.
+/// The same with a more specific term for stuck_lock, which lab/analysis/cause/cause_verdict.hpp derives from the cause.
 std::string conclusion_of(const Trace& trace, std::span<const Violation> violations, std::string_view stuck_title);
 
 /// In both vocabularies. `limits`: phrases that qualify a run without a violation.

@@ -70,7 +70,7 @@ enum class NameOf : std::uint8_t {
   node
 };
 
-/// What a value looks like that is read by hand; see sim/scenario/format/vocabulary.hpp.
+/// What a value looks like that is read by hand; see lab/scenario/format/vocabulary.hpp.
 enum class Shape : std::uint8_t;
 
 /// A std::vector of structs, seen by those who do not know their type.

@@ -8,7 +8,7 @@
 
 namespace lockstep {
 
-/// The procedures that sim/teach/schedule/pseudocode.cpp can list.
+/// The procedures that lab/teach/schedule/pseudocode.cpp can list.
 enum class LockProcedure : std::uint8_t {
   setnx,
   setnx_expire,

@@ -1,4 +1,4 @@
-// What a lock promises beyond mutual exclusion. sim/analysis/contract holds it to that.
+// What a lock promises beyond mutual exclusion. lab/analysis/contract holds it to that.
 #pragma once
 
 #include <cstdint>

@@ -6,7 +6,7 @@
 #include <catch2/generators/catch_generators.hpp>
 
 #include "algorithms/registry.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep {
 namespace {

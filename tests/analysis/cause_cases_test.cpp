@@ -1,9 +1,9 @@
 // Small failures, each with the mechanism and the words that its trace supports.
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/analysis/tested_cause/sufficient_faults.hpp"
-#include "sim/analysis/tested_cause/tested_cause.hpp"
-#include "sim/report/summary.hpp"
+#include "lab/analysis/tested_cause/sufficient_faults.hpp"
+#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/report/summary.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/search/explain/scenarios.hpp"
 

@@ -1,4 +1,4 @@
-// Judges a cause, given as its JSON or as a mechanism's name and a sentence. It uses nothing of sim/analysis: it reads
+// Judges a cause, given as its JSON or as a mechanism's name and a sentence. It uses nothing of lab/analysis: it reads
 // the trace's events and the scenario's faults, and runs the scenario again without each fault.
 #pragma once
 
@@ -9,9 +9,9 @@
 #include <set>
 #include <sstream>
 
-#include "sim/analysis/index/wording.hpp"
-#include "sim/input/json_text.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/analysis/index/wording.hpp"
+#include "lab/input/json_text.hpp"
+#include "lab/scenario/run.hpp"
 #include "sim/services/list/words.hpp"
 
 namespace lockstep::testing {

@@ -1,5 +1,5 @@
 // The causes of the counterexamples that the search finds for every lock satisfy an independent oracle.
-#include "sim/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/tested_cause/tested_cause.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/analysis/counterexamples.hpp"
 #include "tests/support/quick.hpp"

@@ -5,7 +5,7 @@
 #include <set>
 
 #include "algorithms/registry.hpp"
-#include "sim/search/explore/explore.hpp"
+#include "lab/search/explore/explore.hpp"
 #include "sim/services/list/services.hpp"
 #include "tests/search/explain/scenarios.hpp"
 

@@ -1,9 +1,9 @@
 // The tested causes of generated scenarios. The oracle writes the named faults into a scenario of their own.
 #include <fmt/format.h>
 
-#include "sim/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/tested_cause/tested_cause.hpp"
 #include "sim/check/words.hpp"
-#include "sim/report/cause_json.hpp"
+#include "lab/report/cause_json.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/analysis/faulty_scenarios.hpp"
 #include "tests/support/quick.hpp"

@@ -8,11 +8,11 @@
 #include <lockstep/lockstep.hpp>
 #include <sstream>
 
-#include "sim/program/common/command_line.hpp"
-#include "sim/program/common/commands.hpp"
-#include "sim/report/caveat_lines.hpp"
-#include "sim/report/picture/recording.hpp"
-#include "sim/sweep/engine/seeds.hpp"
+#include "cli/common/command_line.hpp"
+#include "cli/common/commands.hpp"
+#include "lab/report/caveat_lines.hpp"
+#include "lab/report/picture/recording.hpp"
+#include "lab/sweep/engine/seeds.hpp"
 #include "tests/api/generated_scenario.hpp"
 #include "tests/support/quick.hpp"
 

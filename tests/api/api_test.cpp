@@ -6,7 +6,7 @@
 #include <lockstep/lockstep.hpp>
 
 #include "algorithms/registry.hpp"
-#include "sim/search/matrix/matrix.hpp"
+#include "lab/search/matrix/matrix.hpp"
 
 namespace lockstep {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/input/json_text.hpp"
+#include "lab/input/json_text.hpp"
 #include "sim/kernel/random.hpp"
 
 namespace lockstep {

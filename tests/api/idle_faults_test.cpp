@@ -2,11 +2,11 @@
 #include <catch2/catch_test_macros.hpp>
 #include <lockstep/lockstep.hpp>
 
-#include "sim/analysis/failure.hpp"
-#include "sim/analysis/fault_effects.hpp"
-#include "sim/analysis/outage.hpp"
-#include "sim/scenario/format/vocabulary.hpp"
-#include "sim/sweep/engine/crew.hpp"
+#include "lab/analysis/failure.hpp"
+#include "lab/analysis/fault_effects.hpp"
+#include "lab/analysis/outage.hpp"
+#include "lab/scenario/format/vocabulary.hpp"
+#include "lab/sweep/engine/crew.hpp"
 #include "tests/api/generated_scenario.hpp"
 #include "tests/support/quick.hpp"
 

@@ -8,8 +8,8 @@
 #include <lockstep/lockstep.hpp>
 #include <sstream>
 
-#include "sim/program/common/command_line.hpp"
-#include "sim/program/common/commands.hpp"
+#include "cli/common/command_line.hpp"
+#include "cli/common/commands.hpp"
 #include "tests/api/generated_scenario.hpp"
 #include "tests/support/quick.hpp"
 

@@ -1,10 +1,10 @@
-#include "sim/application/masking.hpp"
+#include "extras/application/masking.hpp"
 
 #include <fmt/format.h>
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/application/postgres/sql_text.hpp"
+#include "extras/application/postgres/sql_text.hpp"
 #include "sim/kernel/random.hpp"
 
 namespace lockstep::application {

@@ -3,7 +3,7 @@
 #include <iterator>
 #include <sstream>
 
-#include "sim/application/observed_redis.hpp"
+#include "extras/application/observed_redis.hpp"
 #include "sim/kernel/simulator.hpp"
 
 namespace lockstep::application {

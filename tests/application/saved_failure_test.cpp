@@ -1,4 +1,4 @@
-#include "sim/application/saved_failure.hpp"
+#include "extras/application/saved_failure.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <fstream>

@@ -12,11 +12,11 @@
 #include <fstream>
 #include <set>
 
-#include "sim/report/progress.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/search/explore/explore.hpp"
-#include "sim/search/shrink/shrink.hpp"
+#include "lab/report/progress.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/search/explore/explore.hpp"
+#include "lab/search/shrink/shrink.hpp"
 
 namespace lockstep::bench {
 namespace {

@@ -5,8 +5,8 @@
 #include <array>
 #include <ctime>
 
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep::bench {
 

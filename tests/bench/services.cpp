@@ -7,8 +7,8 @@
 
 #include "algorithms/registry.hpp"
 #include "sim/services/list/services.hpp"
-#include "sim/scenario/build.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/build.hpp"
+#include "lab/scenario/format/reader.hpp"
 
 namespace lockstep::bench {
 namespace {

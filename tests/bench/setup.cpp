@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/scenario/build.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/build.hpp"
+#include "lab/scenario/run.hpp"
 #include "tests/bench/scale.hpp"
 #include "tests/bench/workloads.hpp"
 

@@ -6,9 +6,9 @@
 #include <optional>
 
 #include "algorithms/registry.hpp"
-#include "sim/scenario/build.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/build.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/run.hpp"
 #include "tests/bench/workloads.hpp"
 
 namespace lockstep::bench {

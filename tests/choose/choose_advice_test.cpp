@@ -2,11 +2,11 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "algorithms/registry.hpp"
-#include "sim/choose/advice_page.hpp"
-#include "sim/choose/changes.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/sweep/engine/seeds.hpp"
+#include "extras/choose/advice_page.hpp"
+#include "extras/choose/changes.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/sweep/engine/seeds.hpp"
 #include "tests/choose/choose_support.hpp"
 
 namespace lockstep::choose::testing {

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/run.hpp"
 #include "tests/choose/choose_support.hpp"
 
 namespace lockstep::choose::testing {

@@ -2,12 +2,12 @@
 #include <catch2/catch_approx.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/choose/library_settings.hpp"
-#include "sim/choose/trial_scenario.hpp"
-#include "sim/choose/unused_options.hpp"
-#include "sim/measurements/measurements.hpp"
-#include "sim/scenario/format/warnings.hpp"
-#include "sim/search/explore/race.hpp"
+#include "extras/choose/library_settings.hpp"
+#include "extras/choose/trial_scenario.hpp"
+#include "extras/choose/unused_options.hpp"
+#include "lab/measurements/measurements.hpp"
+#include "lab/scenario/format/warnings.hpp"
+#include "lab/search/explore/race.hpp"
 #include "tests/choose/choose_support.hpp"
 
 namespace lockstep::choose::testing {

@@ -1,13 +1,13 @@
 // An answer cannot contradict itself: seeded random systems, with each library in turn.
 #include <cmath>
 
-#include "sim/choose/changes.hpp"
-#include "sim/choose/library_settings.hpp"
-#include "sim/choose/quantities.hpp"
-#include "sim/choose/trial_scenario.hpp"
-#include "sim/input/units.hpp"
-#include "sim/scenario/run.hpp"
-#include "sim/search/explore/draws.hpp"
+#include "extras/choose/changes.hpp"
+#include "extras/choose/library_settings.hpp"
+#include "extras/choose/quantities.hpp"
+#include "extras/choose/trial_scenario.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/run.hpp"
+#include "lab/search/explore/draws.hpp"
 #include "tests/choose/choose_support.hpp"
 #include "tests/support/quick.hpp"
 

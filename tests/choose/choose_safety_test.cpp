@@ -2,12 +2,12 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "algorithms/registry.hpp"
-#include "sim/choose/changes.hpp"
-#include "sim/choose/library_settings.hpp"
-#include "sim/choose/step_downs.hpp"
-#include "sim/choose/trial_scenario.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/search/explore/race.hpp"
+#include "extras/choose/changes.hpp"
+#include "extras/choose/library_settings.hpp"
+#include "extras/choose/step_downs.hpp"
+#include "extras/choose/trial_scenario.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/search/explore/race.hpp"
 #include "tests/choose/choose_support.hpp"
 #include "tests/support/quick.hpp"
 

@@ -3,8 +3,8 @@
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/choose/advice.hpp"
-#include "sim/choose/search.hpp"
+#include "extras/choose/advice.hpp"
+#include "extras/choose/search.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::choose::testing {

@@ -3,8 +3,8 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <cmath>
 
-#include "sim/choose/advice.hpp"
-#include "sim/scenario/run.hpp"
+#include "extras/choose/advice.hpp"
+#include "lab/scenario/run.hpp"
 
 using Catch::Matchers::ContainsSubstring;
 

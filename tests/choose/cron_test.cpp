@@ -1,4 +1,4 @@
-#include "sim/choose/cron.hpp"
+#include "extras/choose/cron.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>

@@ -1,4 +1,4 @@
-#include "sim/choose/sensitivity.hpp"
+#include "extras/choose/sensitivity.hpp"
 
 #include "choose_support.hpp"
 

@@ -2,8 +2,8 @@
 #include <catch2/catch_approx.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/choose/diagnosis/diagnosis.hpp"
-#include "sim/choose/sensitivity.hpp"
+#include "extras/choose/diagnosis/diagnosis.hpp"
+#include "extras/choose/sensitivity.hpp"
 #include "tests/choose/choose_support.hpp"
 
 namespace lockstep::choose::testing {

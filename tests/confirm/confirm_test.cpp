@@ -2,14 +2,14 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/confirm/confirmation.hpp"
-#include "sim/confirm/limits.hpp"
-#include "sim/confirm/lock_names.hpp"
-#include "sim/confirm/recipes.hpp"
-#include "sim/confirm/report.hpp"
-#include "sim/confirm/widening.hpp"
-#include "sim/confirm/worker_line.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "extras/confirm/confirmation.hpp"
+#include "extras/confirm/limits.hpp"
+#include "extras/confirm/lock_names.hpp"
+#include "extras/confirm/recipes.hpp"
+#include "extras/confirm/report.hpp"
+#include "extras/confirm/widening.hpp"
+#include "extras/confirm/worker_line.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "sim/trace/wire_operations.hpp"
 
 namespace lockstep::confirm {

@@ -14,7 +14,7 @@ if(LOCKSTEP_SANITIZE)
   # It needs only the search's generator of schedules, which compiles in a fraction of the time of the libraries.
   set(generator explore/menu explore/placements explore/random_schedule explore/retiming explore/symmetry explore/trial
                 shrink/draws shrink/edits ../analysis/programs ../analysis/waits)
-  list(TRANSFORM generator REPLACE ".+" "${PROJECT_SOURCE_DIR}/sim/search/\\0.cpp")
+  list(TRANSFORM generator REPLACE ".+" "${PROJECT_SOURCE_DIR}/lab/search/\\0.cpp")
   target_sources(random-faults PRIVATE ${generator})
   target_compile_options(random-faults PRIVATE -ffunction-sections)
   target_link_options(random-faults PRIVATE LINKER:--gc-sections)

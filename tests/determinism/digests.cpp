@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/run.hpp"
 
 int main(int count, char** arguments) {
   namespace fs = std::filesystem;

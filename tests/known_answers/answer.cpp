@@ -3,10 +3,10 @@
 #include <cmath>
 #include <stdexcept>
 
-#include "sim/analysis/metrics.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/sweep/engine/seeds.hpp"
-#include "sim/scenario/variation.hpp"
+#include "lab/analysis/metrics.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/sweep/engine/seeds.hpp"
+#include "lab/scenario/variation.hpp"
 
 namespace lockstep::known {
 namespace {

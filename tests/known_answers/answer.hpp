@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep::known {
 
@@ -21,7 +21,7 @@ using Measure = std::function<Reading(const Run&, const Scenario&)>;
 
 /// 1 when the check found something, 0 when it did not.
 Measure hit(Check check);
-/// A number of the run by its name (sim/analysis/metrics.hpp); zero when the run has none.
+/// A number of the run by its name (lab/analysis/metrics.hpp); zero when the run has none.
 Measure number(std::string metric);
 /// 1 when that number is `n`, 0 when it is not.
 Measure number_is(std::string metric, std::int64_t n);

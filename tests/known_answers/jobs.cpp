@@ -1,5 +1,5 @@
 // Jobs that outlive their lease.
-#include "sim/analysis/metrics.hpp"
+#include "lab/analysis/metrics.hpp"
 #include "tests/known_answers/answer.hpp"
 #include "tests/known_answers/values.hpp"
 

@@ -1,4 +1,4 @@
-#include "sim/input/json_text.hpp"
+#include "lab/input/json_text.hpp"
 #include "tests/measurements/support.hpp"
 
 namespace lockstep::testing {

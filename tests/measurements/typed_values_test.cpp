@@ -1,7 +1,7 @@
-#include "sim/input/typed_values.hpp"
+#include "lab/input/typed_values.hpp"
 
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "tests/measurements/support.hpp"
 
 namespace lockstep::testing {

@@ -41,7 +41,7 @@ step "$LOCKSTEP_CMAKE" -S project -B built -G Ninja -DCMAKE_BUILD_TYPE=Release -
 if grep -i -e libzip -e imgui_ built/CMakeCache.txt; then fail "the library looks for packages that it does not need"; fi
 step ninja -C built
 cat built/_deps/lockstep-build/*/CMakeFiles/*/Unity/*.cxx >sources
-says sources sim/search/explore/
+says sources lab/search/explore/
 if grep -E 'src/(viz|sim/(program|choose|application|teach/course|report/stage))/' sources; then fail "more than the library was built"; fi
 status 0 built/lock-test
 says out "All tests passed"

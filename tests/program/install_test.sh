@@ -15,7 +15,7 @@ grep -rhoE '^#include "[^"]+"' "$headers" | cut -d'"' -f2 | sort -u >included.tx
 while read -r header; do
   [ -f "$headers/$header" ] || fail "$header is included by an installed header, but is not installed"
 done <included.txt
-[ ! -e "$headers/sim/analysis/waits.hpp" ] || fail "a private header is installed"
+[ ! -e "$headers/lab/analysis/waits.hpp" ] || fail "a private header is installed"
 exported=$(sed -n 's/^add_library(lockstep::\([a-z_]*\) .*/\1/p' "$prefix"/lib*/cmake/lockstep/lockstepTargets.cmake | grep -v ^internal_ | sort | xargs)
 [ "$exported" = 'cli lockstep' ] || fail "the public targets are: $exported"
 

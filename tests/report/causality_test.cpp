@@ -1,5 +1,5 @@
 // Happens-before: what could have had an influence on what.
-#include "sim/analysis/index/causality.hpp"
+#include "lab/analysis/index/causality.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

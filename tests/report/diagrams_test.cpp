@@ -1,7 +1,7 @@
 // The two formats that other programs draw: mermaid and dot.
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/report/exports/formats.hpp"
+#include "lab/report/exports/formats.hpp"
 #include "tests/support/sample_traces.hpp"
 
 using namespace lockstep;

@@ -1,4 +1,4 @@
-#include "sim/report/junit_writer.hpp"
+#include "lab/report/junit_writer.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

@@ -1,4 +1,4 @@
-#include "sim/report/exports/markup.hpp"
+#include "lab/report/exports/markup.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "sim/report/exports/formats.hpp"
+#include "lab/report/exports/formats.hpp"
 #include "tests/support/sample_traces.hpp"
 
 using namespace lockstep;

@@ -1,4 +1,4 @@
-#include "sim/analysis/index/story.hpp"
+#include "lab/analysis/index/story.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

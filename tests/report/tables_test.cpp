@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "sim/report/exports/formats.hpp"
+#include "lab/report/exports/formats.hpp"
 #include "sim/services/list/words.hpp"
 #include "tests/support/sample_traces.hpp"
 

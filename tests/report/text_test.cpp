@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "sim/services/redis/operations.hpp"
-#include "sim/report/exports/formats.hpp"
+#include "lab/report/exports/formats.hpp"
 #include "tests/support/sample_traces.hpp"
 
 using namespace lockstep;

@@ -1,4 +1,4 @@
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/wording.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

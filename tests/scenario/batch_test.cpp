@@ -1,5 +1,5 @@
 // The parallel runner: order of results, exceptions and interruption, without any waiting for real time.
-#include "sim/scenario/batch.hpp"
+#include "lab/scenario/batch.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <future>

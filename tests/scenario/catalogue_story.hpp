@@ -6,8 +6,8 @@
 #include <string>
 
 #include "scenario_text.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep::testing {
 

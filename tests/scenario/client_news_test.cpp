@@ -2,9 +2,9 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "scenario_text.hpp"
-#include "sim/analysis/metrics.hpp"
-#include "sim/scenario/format/warnings.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/analysis/metrics.hpp"
+#include "lab/scenario/format/warnings.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep {
 namespace {

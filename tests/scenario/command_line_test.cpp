@@ -1,5 +1,5 @@
 // The command line from inside: what each command answers, with string streams in place of a terminal.
-#include "sim/program/common/command_line.hpp"
+#include "cli/common/command_line.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
@@ -8,9 +8,9 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "sim/program/common/commands.hpp"
-#include "sim/program/common/export_run.hpp"
-#include "sim/report/output.hpp"
+#include "cli/common/commands.hpp"
+#include "cli/common/export_run.hpp"
+#include "lab/report/output.hpp"
 
 using namespace lockstep;
 using Catch::Matchers::ContainsSubstring;

@@ -1,11 +1,11 @@
 // The exercises: every answer does what it is the answer to, and the program says so in words.
-#include "sim/report/exercise.hpp"
+#include "lab/report/exercise.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/program/common/run_options.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "cli/common/run_options.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "tests/support/quick.hpp"
 
 using namespace lockstep;

@@ -1,11 +1,11 @@
 // What a fault is called, and that its luck goes with its name.
-#include "sim/scenario/format/fault_names.hpp"
+#include "lab/scenario/format/fault_names.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
 #include "scenario_text.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep {
 namespace {

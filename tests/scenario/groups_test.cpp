@@ -2,12 +2,12 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "algorithms/registry.hpp"
-#include "sim/analysis/expectations.hpp"
-#include "sim/analysis/metrics.hpp"
+#include "lab/analysis/expectations.hpp"
+#include "lab/analysis/metrics.hpp"
 #include "sim/services/redis/operations.hpp"
 #include "sim/services/redis/settings.hpp"
-#include "sim/scenario/format/vocabulary.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/format/vocabulary.hpp"
+#include "lab/scenario/run.hpp"
 #include "tests/scenario/scenario_text.hpp"
 
 using namespace lockstep;

@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "scenario_text.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep {
 namespace {

@@ -6,8 +6,8 @@
 #include <set>
 
 #include "scenario_text.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
 
 using namespace lockstep;
 

@@ -1,13 +1,13 @@
 // The order in which the stories are to be learnt from.
-#include "sim/scenario/format/lessons.hpp"
+#include "lab/scenario/format/lessons.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <filesystem>
 #include <fstream>
 #include <set>
 
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
 
 using namespace lockstep;
 

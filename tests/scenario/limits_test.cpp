@@ -1,10 +1,10 @@
 // Hostile files cost nothing and are told why they are refused.
-#include "sim/input/limits.hpp"
+#include "lab/input/limits.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <fstream>
 
-#include "sim/scenario/format/event_estimate.hpp"
+#include "lab/scenario/format/event_estimate.hpp"
 #include "tests/scenario/scenario_text.hpp"
 
 using namespace lockstep;

@@ -1,9 +1,9 @@
 // The numbers of a run, on hand-written histories.
-#include "sim/analysis/metrics.hpp"
+#include "lab/analysis/metrics.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/scenario/format/vocabulary.hpp"
+#include "lab/scenario/format/vocabulary.hpp"
 #include "sim/trace/store_operations.hpp"
 #include "tests/support/history_builder.hpp"
 

@@ -5,7 +5,7 @@
 #include "algorithms/registry.hpp"
 #include "scenario_text.hpp"
 #include "sim/check/jobs.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep {
 namespace {

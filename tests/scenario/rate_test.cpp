@@ -3,7 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "scenario_text.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep {
 namespace {

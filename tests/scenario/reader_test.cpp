@@ -1,9 +1,9 @@
 // What the reader makes of a scenario, and what it says when it cannot: the text of every message.
 #include "algorithms/redis/redlock.hpp"
 #include "sim/services/redis/operations.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/input/suggestion.hpp"
-#include "sim/scenario/format/vocabulary.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/input/suggestion.hpp"
+#include "lab/scenario/format/vocabulary.hpp"
 
 #include <unistd.h>
 

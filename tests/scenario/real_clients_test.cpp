@@ -5,9 +5,9 @@
 #include <set>
 
 #include "scenario_text.hpp"
-#include "sim/analysis/metrics.hpp"
+#include "lab/analysis/metrics.hpp"
 #include "sim/services/redis/operations.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep {
 namespace {

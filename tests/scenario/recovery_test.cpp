@@ -10,8 +10,8 @@
 #include <map>
 #include <set>
 
-#include "sim/input/units.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/run.hpp"
 #include "tests/scenario/scenario_text.hpp"
 #include "tests/support/quick.hpp"
 

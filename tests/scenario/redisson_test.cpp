@@ -2,7 +2,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "catalogue_story.hpp"
-#include "sim/analysis/metrics.hpp"
+#include "lab/analysis/metrics.hpp"
 #include "sim/services/redis/operations.hpp"
 
 namespace lockstep {

@@ -4,7 +4,7 @@
 #include "algorithms/redis/redlock.hpp"
 #include "algorithms/registry.hpp"
 #include "catalogue_story.hpp"
-#include "sim/analysis/metrics.hpp"
+#include "lab/analysis/metrics.hpp"
 #include "sim/services/redis/operations.hpp"
 
 namespace lockstep {

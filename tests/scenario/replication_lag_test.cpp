@@ -4,7 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "catalogue_story.hpp"
-#include "sim/analysis/failure.hpp"
+#include "lab/analysis/failure.hpp"
 
 namespace lockstep {
 namespace {

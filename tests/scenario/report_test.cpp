@@ -1,12 +1,12 @@
 // What the program says about runs: the row, the page and the line of JSON.
-#include "sim/report/report.hpp"
+#include "lab/report/report.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "sim/report/test_cases.hpp"
+#include "lab/report/test_cases.hpp"
 #include "tests/scenario/catalogue_story.hpp"
 #include "tests/support/history_builder.hpp"
 

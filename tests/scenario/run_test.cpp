@@ -1,14 +1,14 @@
 // A run from outside: an oracle that answers its choices, observers that end it, and whose luck depends on whom.
 #include "sim/services/list/words.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/run.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <set>
 
 #include "scenario_text.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/write.hpp"
 
 namespace lockstep {
 namespace {

@@ -2,7 +2,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "catalogue_story.hpp"
-#include "sim/analysis/metrics.hpp"
+#include "lab/analysis/metrics.hpp"
 
 namespace lockstep {
 using testing::broke, testing::catalogue_story, testing::scenario_of;

@@ -1,12 +1,12 @@
-#include "sim/scenario/format/schema.hpp"
+#include "lab/scenario/format/schema.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <fstream>
 #include <set>
 #include <sstream>
 
-#include "sim/scenario/format/reference.hpp"
-#include "sim/scenario/format/vocabulary.hpp"
+#include "lab/scenario/format/reference.hpp"
+#include "lab/scenario/format/vocabulary.hpp"
 #include "tests/scenario/scenario_text.hpp"
 
 using namespace lockstep;

@@ -1,9 +1,9 @@
 // Numbers in quotes, and checks as reports print them.
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/analysis/verdict.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/analysis/verdict.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "tests/scenario/scenario_text.hpp"
 
 namespace lockstep::testing {

@@ -5,8 +5,8 @@
 #include "scenario_text.hpp"
 #include "sim/services/sql/facts.hpp"
 #include "sim/services/sql/settings.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep {
 namespace {

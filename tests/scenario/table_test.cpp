@@ -1,5 +1,5 @@
 // Text in columns.
-#include "sim/report/table.hpp"
+#include "lab/report/table.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

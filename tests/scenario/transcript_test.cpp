@@ -3,8 +3,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/program/common/export_run.hpp"
-#include "sim/scenario/run.hpp"
+#include "cli/common/export_run.hpp"
+#include "lab/scenario/run.hpp"
 #include "tests/search/explain/scenarios.hpp"
 #include "tests/scenario/scenario_text.hpp"
 

@@ -1,8 +1,8 @@
-#include "sim/input/units.hpp"
+#include "lab/input/units.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/input/limits.hpp"
+#include "lab/input/limits.hpp"
 
 using namespace lockstep;
 

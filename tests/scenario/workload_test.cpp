@@ -9,11 +9,11 @@
 #include <set>
 
 #include "algorithms/registry.hpp"
-#include "sim/analysis/expectations.hpp"
-#include "sim/scenario/cost/costs.hpp"
-#include "sim/scenario/format/workload.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/scenario/lock_draws.hpp"
+#include "lab/analysis/expectations.hpp"
+#include "lab/scenario/cost/costs.hpp"
+#include "lab/scenario/format/workload.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/scenario/lock_draws.hpp"
 #include "tests/api/generated_scenario.hpp"
 #include "tests/scenario/scenario_text.hpp"
 #include "tests/support/quick.hpp"

@@ -1,7 +1,7 @@
 // What is written reads back as the same scenario: the whole catalogue, the corners of the format, and edits.
 #include "algorithms/registry.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/write.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -9,8 +9,8 @@
 
 #include "algorithms/registry.hpp"
 #include "scenario_text.hpp"
-#include "sim/scenario/format/settings.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/format/settings.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep {
 namespace {

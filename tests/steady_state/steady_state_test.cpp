@@ -8,8 +8,8 @@
 
 #include "algorithms/registry.hpp"
 #include "sim/lock/retry.hpp"
-#include "sim/scenario/build.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/build.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "tests/support/world_builder.hpp"
 
 namespace {

@@ -4,7 +4,7 @@
 #include <random>
 #include <string>
 
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/format/reader.hpp"
 
 namespace lockstep::testing {
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <utility>
 
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/run.hpp"
 #include "sim/trace/wire_operations.hpp"
 
 namespace lockstep::testing {

@@ -1,7 +1,7 @@
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/sweep/engine/experiment.hpp"
-#include "sim/sweep/experiment/charts.hpp"
+#include "lab/sweep/engine/experiment.hpp"
+#include "lab/sweep/experiment/charts.hpp"
 #include "tests/sweep/stories.hpp"
 
 namespace lockstep {

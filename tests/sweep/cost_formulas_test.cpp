@@ -5,7 +5,7 @@
 #include <cmath>
 #include <map>
 
-#include "sim/sweep/experiment/leads.hpp"
+#include "lab/sweep/experiment/leads.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/sweep/cost_support.hpp"
 

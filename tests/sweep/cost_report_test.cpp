@@ -2,8 +2,8 @@
 #include <catch2/catch_approx.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/sweep/experiment/charts.hpp"
-#include "sim/sweep/experiment/leads.hpp"
+#include "lab/sweep/experiment/charts.hpp"
+#include "lab/sweep/experiment/leads.hpp"
 #include "tests/sweep/cost_support.hpp"
 
 namespace lockstep::testing {

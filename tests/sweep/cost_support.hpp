@@ -4,11 +4,11 @@
 #include <catch2/catch_test_macros.hpp>
 #include <set>
 
-#include "sim/scenario/batch.hpp"
-#include "sim/scenario/format/caveat_kinds.hpp"
-#include "sim/sweep/engine/crew.hpp"
-#include "sim/sweep/engine/experiment.hpp"
-#include "sim/sweep/experiment/results.hpp"
+#include "lab/scenario/batch.hpp"
+#include "lab/scenario/format/caveat_kinds.hpp"
+#include "lab/sweep/engine/crew.hpp"
+#include "lab/sweep/engine/experiment.hpp"
+#include "lab/sweep/experiment/results.hpp"
 
 namespace lockstep::testing {
 

@@ -1,4 +1,4 @@
-#include "sim/scenario/cost/histogram.hpp"
+#include "lab/scenario/cost/histogram.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>

@@ -1,13 +1,13 @@
 // Intervals and the decision rule: against published numbers, and against runs of the simulator with a known answer.
-#include "sim/report/interval.hpp"
+#include "lab/report/interval.hpp"
 
 #include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/sweep/report/pairing.hpp"
-#include "sim/sweep/engine/decision.hpp"
-#include "sim/sweep/engine/figures.hpp"
-#include "sim/sweep/engine/seeds.hpp"
+#include "lab/sweep/report/pairing.hpp"
+#include "lab/sweep/engine/decision.hpp"
+#include "lab/sweep/engine/figures.hpp"
+#include "lab/sweep/engine/seeds.hpp"
 #include "tests/sweep/stories.hpp"
 
 using namespace lockstep;

@@ -1,5 +1,5 @@
 // Journals: what is written is read again, a torn end is dropped, and anything else that is wrong is said.
-#include "sim/sweep/report/journal.hpp"
+#include "lab/sweep/report/journal.hpp"
 
 #include <unistd.h>
 

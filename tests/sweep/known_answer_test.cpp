@@ -3,7 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
 
-#include "sim/analysis/metrics.hpp"
+#include "lab/analysis/metrics.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/sweep/stories.hpp"
 

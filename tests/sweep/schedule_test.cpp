@@ -1,14 +1,14 @@
 // The outcome of a sweep depends on its plan alone: not on threads, batches, shards or what a journal holds already.
-#include "sim/sweep/engine/schedule.hpp"
+#include "lab/sweep/engine/schedule.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <cmath>
 #include <set>
 
-#include "sim/sweep/engine/crew.hpp"
-#include "sim/sweep/engine/figures.hpp"
-#include "sim/sweep/engine/seeds.hpp"
+#include "lab/sweep/engine/crew.hpp"
+#include "lab/sweep/engine/figures.hpp"
+#include "lab/sweep/engine/seeds.hpp"
 #include "tests/sweep/stories.hpp"
 
 using namespace lockstep;

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/scenario/format/reader.hpp"
-#include "sim/sweep/engine/crew.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/sweep/engine/crew.hpp"
 
 namespace lockstep::testing {
 

@@ -1,10 +1,10 @@
 // What a sweep counts of a run, where that is not just the number of violations.
-#include "sim/sweep/engine/tally.hpp"
+#include "lab/sweep/engine/tally.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/format/reader.hpp"
 
 namespace lockstep {
 namespace {

@@ -1,9 +1,9 @@
-#include "sim/scenario/value_list.hpp"
+#include "lab/scenario/value_list.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/scenario/variation.hpp"
+#include "lab/scenario/variation.hpp"
 
 using namespace lockstep;
 using Catch::Matchers::ContainsSubstring;

@@ -1,10 +1,10 @@
 // What sweeps and comparisons say: numbers, places of a file, answers and warnings.
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/sweep/report/warnings.hpp"
-#include "sim/sweep/engine/answer.hpp"
-#include "sim/sweep/engine/assumptions.hpp"
-#include "sim/sweep/engine/place_words.hpp"
+#include "lab/sweep/report/warnings.hpp"
+#include "lab/sweep/engine/answer.hpp"
+#include "lab/sweep/engine/assumptions.hpp"
+#include "lab/sweep/engine/place_words.hpp"
 #include "tests/sweep/stories.hpp"
 
 using namespace lockstep;

@@ -51,10 +51,10 @@ TEST_CASE("no two folders depend on each other", "[tidy]") {
         if (line.starts_with("#include \""))
           add_include(graph, placed(entry.path().lexically_relative(root).string()), placed(line.substr(10)));
     }
-  CHECK(graph.at("sim/search").contains("sim/scenario"));
+  CHECK(graph.at("lab/search").contains("lab/scenario"));
   INFO(cycles_in(graph));
   CHECK(cycles_in(graph).empty());
-  add_include(graph, "sim/kernel/time.hpp", "sim/search/explore/explore.hpp");
+  add_include(graph, "sim/kernel/time.hpp", "lab/search/explore/explore.hpp");
   CHECK_FALSE(cycles_in(graph).empty());
 }
 

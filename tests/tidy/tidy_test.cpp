@@ -127,8 +127,8 @@ TEST_CASE("an algorithm may not see true time or the world", "[tidy]") {
 TEST_CASE("leaks of real time, real randomness and unspecified order are named", "[tidy]") {
   CHECK(complaints("sim/model/server.cpp", "auto t = std::chrono::steady_clock::now();\n").size() == 1);
   CHECK(complaints("sim/model/server.cpp", "std::unordered_map<int, int> m;\n").size() == 1);
-  CHECK(complaints("sim/scenario/run.cpp", "std::random_device seed;\n").size() == 1);
-  CHECK(complaints("sim/scenario/run.cpp", "auto t = std::chrono::steady_clock::now();\n").empty());  // --timing may
+  CHECK(complaints("lab/scenario/run.cpp", "std::random_device seed;\n").size() == 1);
+  CHECK(complaints("lab/scenario/run.cpp", "auto t = std::chrono::steady_clock::now();\n").empty());  // --timing may
   CHECK(complaints("sim/check/words.cpp", "return std::format(\"{}\", 1);\n").size() == 1);
   CHECK(complaints("sim/check/words.cpp", "return fmt::format(\"{}\", 1);\n").empty());
   CHECK(complaints("sim/kernel/task.hpp", "#include <coroutine>\n").size() == 1);

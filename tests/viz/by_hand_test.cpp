@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <sstream>
 
-#include "sim/scenario/format/reader.hpp"
-#include "sim/teach/grade/grade.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/teach/grade/grade.hpp"
 #include "tests/viz/support.hpp"
 
 namespace lockstep::viz {

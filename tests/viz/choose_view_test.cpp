@@ -3,7 +3,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include <cmath>
-#include "sim/choose/plot_marks.hpp"
+#include "extras/choose/plot_marks.hpp"
 #include "tests/viz/support.hpp"
 
 namespace lockstep::viz {

@@ -1,7 +1,7 @@
 // Finding, explaining and shrinking a failure in the editor, by the names of the controls.
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/analysis/failure.hpp"
+#include "lab/analysis/failure.hpp"
 #include "support.hpp"
 #include "tests/search/explain/scenarios.hpp"
 #include "viz/panels/story_desk.hpp"

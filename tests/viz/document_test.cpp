@@ -3,7 +3,7 @@
 
 #include <csignal>
 
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "tests/viz/author.hpp"
 #include "viz/editor/lock_edits.hpp"
 

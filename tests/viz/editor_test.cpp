@@ -3,7 +3,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <filesystem>
 
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "tests/viz/support.hpp"
 
 namespace lockstep::viz {

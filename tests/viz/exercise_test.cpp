@@ -3,8 +3,8 @@
 #include <fstream>
 #include <thread>
 
-#include "sim/input/units.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "support.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/panels/exercise_controls.hpp"

@@ -8,12 +8,12 @@
 #include <random>
 #include <sstream>
 
-#include "sim/program/common/command_line.hpp"
-#include "sim/program/common/commands.hpp"
-#include "sim/report/chart/chart.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/link/link.hpp"
-#include "sim/sweep/engine/experiment.hpp"
+#include "cli/common/command_line.hpp"
+#include "cli/common/commands.hpp"
+#include "lab/report/chart/chart.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/link/link.hpp"
+#include "lab/sweep/engine/experiment.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/viz/support.hpp"
 #include "viz/editor/experiment/file_form.hpp"

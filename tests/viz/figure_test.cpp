@@ -2,8 +2,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <fstream>
 
-#include "sim/report/picture/excerpt.hpp"
-#include "sim/report/picture/run_until.hpp"
+#include "lab/report/picture/excerpt.hpp"
+#include "lab/report/picture/run_until.hpp"
 #include "tests/analysis/faulty_scenarios.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/viz/support.hpp"

@@ -5,8 +5,8 @@
 
 #include <catch2/generators/catch_generators.hpp>
 
-#include "sim/program/common/command_line.hpp"
-#include "sim/program/common/commands.hpp"
+#include "cli/common/command_line.hpp"
+#include "cli/common/commands.hpp"
 #include "tests/viz/author.hpp"
 
 namespace lockstep::viz {

@@ -2,11 +2,11 @@
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/program/common/command_line.hpp"
-#include "sim/program/common/commands.hpp"
-#include "sim/report/picture/still.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "cli/common/command_line.hpp"
+#include "cli/common/commands.hpp"
+#include "lab/report/picture/still.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "tests/viz/author.hpp"
 #include "viz/editor/lock_edits.hpp"
 

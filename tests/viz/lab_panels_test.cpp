@@ -5,7 +5,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "support.hpp"
 #include "viz/panels/story_desk.hpp"
 #include "viz/story/questions.hpp"

@@ -1,11 +1,11 @@
 // Messages that are delayed and dropped on the timeline.
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/viz/support.hpp"
-#include "viz/lab/hand.hpp"
+#include "viz/rerun/hand.hpp"
 #include "viz/shell/imgui_compat.hpp"
 
 namespace lockstep::viz {

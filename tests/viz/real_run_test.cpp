@@ -1,8 +1,8 @@
 // A real run below its simulation.
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/confirm/record/parting.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/real_run/parting.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "tests/support/real_looking.hpp"
 #include "tests/viz/support.hpp"
 

@@ -7,7 +7,7 @@
 #include <set>
 #include <string>
 
-#include "sim/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/catalogue.hpp"
 #include "viz/headless/robot.hpp"
 #include "viz/headless/script.hpp"
 

@@ -1,6 +1,6 @@
 // The toolbar, the panes and their one cursor, through the controls.
-#include "sim/report/picture/run_until.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/report/picture/run_until.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "tests/viz/author.hpp"
 
 namespace lockstep::viz {

@@ -7,7 +7,7 @@
 #include <sstream>
 
 #include "sim/kernel/random.hpp"
-#include "sim/platform/files.hpp"
+#include "lab/platform/files.hpp"
 
 namespace lockstep::viz {
 namespace {

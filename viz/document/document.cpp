@@ -6,13 +6,13 @@
 #include <filesystem>
 #include <utility>
 
-#include "sim/input/limits.hpp"
-#include "sim/input/plain_text.hpp"
-#include "sim/input/portable_path.hpp"
-#include "sim/scenario/format/lua_file_name.hpp"
-#include "sim/scenario/format/outside_files.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/user_lock.hpp"
+#include "lab/input/limits.hpp"
+#include "lab/input/plain_text.hpp"
+#include "lab/input/portable_path.hpp"
+#include "lab/scenario/format/lua_file_name.hpp"
+#include "lab/scenario/format/outside_files.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/user_lock.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/document/scripts.hpp"
 

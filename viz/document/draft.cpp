@@ -1,6 +1,6 @@
 #include "viz/document/draft.hpp"
 
-#include "sim/scenario/link/link.hpp"
+#include "lab/scenario/link/link.hpp"
 #include "viz/document/disk.hpp"
 
 namespace lockstep::viz {

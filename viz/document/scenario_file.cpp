@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/scenario/format/lua_file_name.hpp"
-#include "sim/scenario/format/outside_files.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/user_lock.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/scenario/format/lua_file_name.hpp"
+#include "lab/scenario/format/outside_files.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/user_lock.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/editor/experiment/file_form.hpp"
 #include "viz/editor/lock_edits.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/scenario/format/lua_file_name.hpp"
+#include "lab/scenario/format/lua_file_name.hpp"
 #include "viz/document/disk.hpp"
 
 namespace lockstep::viz {

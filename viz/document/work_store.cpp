@@ -11,7 +11,7 @@
 #include <sstream>
 #include <utility>
 
-#include "sim/platform/files.hpp"
+#include "lab/platform/files.hpp"
 #include "viz/document/disk.hpp"
 
 namespace lockstep::viz {

@@ -1,4 +1,4 @@
-// Drafts and the list of recent files, in a folder that all of a user's windows share. sim/teach/README.md defines it.
+// Drafts and the list of recent files, in a folder that all of a user's windows share. lab/teach/README.md defines it.
 //
 // A draft is a file that is never changed: a newer state gets a new name before the old one is removed. So windows need
 // no lock, and none can overwrite another's draft.

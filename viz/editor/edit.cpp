@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/scenario/format/reader.hpp"
-#include "viz/lab/hand.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "viz/rerun/hand.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "sim/input/json_text.hpp"
+#include "lab/input/json_text.hpp"
 
 namespace lockstep::viz {
 

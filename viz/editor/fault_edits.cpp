@@ -4,13 +4,13 @@
 #include <cmath>
 #include <utility>
 
-#include "sim/input/units.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/vocabulary.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/scenario/triggers.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/vocabulary.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/scenario/triggers.hpp"
 #include "viz/editor/process_edits.hpp"
-#include "viz/lab/hand.hpp"
+#include "viz/rerun/hand.hpp"
 
 namespace lockstep::viz {
 namespace {

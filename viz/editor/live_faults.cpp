@@ -6,11 +6,11 @@
 #include <algorithm>
 #include <sstream>
 
-#include "sim/analysis/index/wording.hpp"
-#include "sim/input/units.hpp"
-#include "sim/scenario/format/vocabulary.hpp"
+#include "lab/analysis/index/wording.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/format/vocabulary.hpp"
 #include "viz/editor/fault_edits.hpp"
-#include "viz/lab/hand.hpp"
+#include "viz/rerun/hand.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/report/picture/recording.hpp"
+#include "lab/report/picture/recording.hpp"
 #include "viz/editor/edit.hpp"
 
 namespace lockstep::viz {

@@ -8,12 +8,12 @@
 
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
-#include "sim/input/units.hpp"
-#include "sim/scenario/format/fault_names.hpp"
-#include "sim/scenario/format/user_lock.hpp"
-#include "sim/scenario/format/write_parts.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/format/fault_names.hpp"
+#include "lab/scenario/format/user_lock.hpp"
+#include "lab/scenario/format/write_parts.hpp"
 #include "sim/services/list/services.hpp"
-#include "sim/teach/grade/lock_change.hpp"
+#include "lab/teach/grade/lock_change.hpp"
 #include "viz/editor/process_edits.hpp"
 
 namespace lockstep::viz {

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "sim/teach/exercise/exercise.hpp"
+#include "lab/teach/exercise/exercise.hpp"
 #include "viz/editor/edit.hpp"
 
 namespace lockstep::viz {

@@ -4,7 +4,7 @@
 #include <cctype>
 #include <set>
 
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
 

@@ -4,8 +4,8 @@
 #include <charconv>
 #include <utility>
 
-#include "sim/input/units.hpp"
-#include "sim/scenario/format/spelling.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/format/spelling.hpp"
 
 namespace lockstep::viz {
 namespace {

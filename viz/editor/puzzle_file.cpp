@@ -4,8 +4,8 @@
 
 #include "sim/check/conclusion.hpp"
 #include "sim/kernel/lock_error.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/teach/schedule/moves.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/teach/schedule/moves.hpp"
 #include "viz/editor/experiment/file_form.hpp"
 
 namespace lockstep::viz {

@@ -1,7 +1,7 @@
 // A failing run as a puzzle: its scenario without the faults that a student can make by hand, which become the moves.
 #pragma once
 
-#include "sim/report/picture/recording.hpp"
+#include "lab/report/picture/recording.hpp"
 #include "viz/editor/edit.hpp"
 
 namespace lockstep::viz {

@@ -6,14 +6,14 @@
 #include <algorithm>
 #include <string>
 
-#include "sim/analysis/caveats.hpp"
-#include "sim/analysis/expectations.hpp"
-#include "sim/analysis/number_bounds.hpp"
+#include "lab/analysis/caveats.hpp"
+#include "lab/analysis/expectations.hpp"
+#include "lab/analysis/number_bounds.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/phrases.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/sweep/engine/decision.hpp"
-#include "sim/sweep/engine/seeds.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/sweep/engine/decision.hpp"
+#include "lab/sweep/engine/seeds.hpp"
 
 namespace lockstep::viz {
 namespace {

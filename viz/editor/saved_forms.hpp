@@ -1,8 +1,8 @@
 // An edited scenario as files hold it.
 #pragma once
 
-#include "sim/input/json_text.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/input/json_text.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep::viz {
 

@@ -5,8 +5,8 @@
 #include <set>
 #include <utility>
 
-#include "sim/input/units.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "viz/editor/fault_edits.hpp"
 #include "viz/editor/process_edits.hpp"
 

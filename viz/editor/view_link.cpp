@@ -4,13 +4,13 @@
 #include <fstream>
 #include <functional>
 
-#include "sim/input/plain_text.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/user_lock.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/scenario/link/untrusted.hpp"
-#include "sim/teach/course/puzzle.hpp"
+#include "lab/input/plain_text.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/user_lock.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/scenario/link/untrusted.hpp"
+#include "lab/teach/course/puzzle.hpp"
 #include "viz/editor/experiment/file_form.hpp"
 #include "viz/editor/experiment/settings.hpp"
 #include "viz/editor/experiment/variants.hpp"

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/link/link.hpp"
-#include "viz/lab/view_file.hpp"
+#include "lab/scenario/link/link.hpp"
+#include "viz/rerun/view_file.hpp"
 
 namespace lockstep::viz {
 

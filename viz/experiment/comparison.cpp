@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <charconv>
 
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/link/untrusted.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/link/untrusted.hpp"
 #include "viz/editor/experiment/file_form.hpp"
 #include "viz/editor/experiment/variants.hpp"
 #include "viz/editor/lock_edits.hpp"

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "sim/sweep/engine/seeds.hpp"
-#include "sim/sweep/experiment/expectations.hpp"
+#include "lab/sweep/engine/seeds.hpp"
+#include "lab/sweep/experiment/expectations.hpp"
 #include "viz/editor/experiment/randomness.hpp"
 #include "viz/editor/experiment/settings.hpp"
 #include "viz/editor/experiment/variants.hpp"

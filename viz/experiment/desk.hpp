@@ -4,7 +4,7 @@
 // only proposes becomes an edit when it is changed, saved or shared.
 #pragma once
 
-#include "sim/sweep/experiment/measures.hpp"
+#include "lab/sweep/experiment/measures.hpp"
 #include "viz/editor/experiment/results.hpp"
 #include "viz/experiment/comparison.hpp"
 

@@ -2,10 +2,10 @@
 #include <algorithm>
 #include <sstream>
 
-#include "sim/analysis/metrics.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/value_list.hpp"
-#include "sim/sweep/engine/answer.hpp"
+#include "lab/analysis/metrics.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/value_list.hpp"
+#include "lab/sweep/engine/answer.hpp"
 #include "viz/editor/experiment/variants.hpp"
 #include "viz/experiment/form.hpp"
 #include "viz/experiment/results_view.hpp"

@@ -5,15 +5,15 @@
 #include <algorithm>
 
 #include "algorithms/registry.hpp"
-#include "sim/input/units.hpp"
-#include "sim/scenario/value_list.hpp"
-#include "sim/sweep/engine/answer.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/value_list.hpp"
+#include "lab/sweep/engine/answer.hpp"
 #include "viz/editor/experiment/file_form.hpp"
 #include "viz/editor/experiment/randomness.hpp"
 #include "viz/editor/experiment/variants.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/system_edits.hpp"
-#include "viz/lab/hand.hpp"
+#include "viz/rerun/hand.hpp"
 #include "viz/shell/controls.hpp"
 
 namespace lockstep::viz {

@@ -1,7 +1,7 @@
 // The actions that change an experiment.
 #include <algorithm>
 
-#include "sim/scenario/value_list.hpp"
+#include "lab/scenario/value_list.hpp"
 #include "viz/editor/experiment/randomness.hpp"
 #include "viz/editor/experiment/settings.hpp"
 #include "viz/editor/experiment/variants.hpp"

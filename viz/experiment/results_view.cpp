@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "sim/sweep/engine/answer.hpp"
+#include "lab/sweep/engine/answer.hpp"
 #include "viz/editor/experiment/randomness.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"

@@ -1,8 +1,8 @@
 // An experiment's answer, its charts, and below them its expectations and notes.
 #pragma once
 
-#include "sim/sweep/experiment/charts.hpp"
-#include "sim/sweep/experiment/results.hpp"
+#include "lab/sweep/experiment/charts.hpp"
+#include "lab/sweep/experiment/results.hpp"
 #include "viz/experiment/desk.hpp"
 
 namespace lockstep::viz {

@@ -1,7 +1,7 @@
 // An experiment's charts as a picture for a slide.
 #pragma once
 
-#include "sim/sweep/experiment/charts.hpp"
+#include "lab/sweep/experiment/charts.hpp"
 
 namespace lockstep::viz {
 

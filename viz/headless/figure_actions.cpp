@@ -1,5 +1,5 @@
 // The timeline as a file: the runs, times and lanes that it shows, with the heading and caption of `lockstep export`.
-#include "sim/report/picture/run_until.hpp"
+#include "lab/report/picture/run_until.hpp"
 #include "viz/headless/still_png.hpp"
 #include "viz/shell/actions.hpp"
 #include "viz/shell/model.hpp"

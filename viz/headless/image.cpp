@@ -4,7 +4,7 @@
 
 #include <cstdlib>
 
-#include "sim/report/output.hpp"
+#include "lab/report/output.hpp"
 
 namespace lockstep::viz {
 

@@ -9,7 +9,7 @@
 #include <sstream>
 #include <vector>
 
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/wording.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -1,8 +1,8 @@
 #include "viz/headless/still_png.hpp"
 
-#include "sim/report/picture/sheet_svg.hpp"
-#include "sim/report/picture/still.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/report/picture/sheet_svg.hpp"
+#include "lab/report/picture/still.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "viz/headless/null_platform.hpp"
 #include "viz/shell/draw_sheet.hpp"
 

@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/picture/occasion.hpp"
-#include "sim/report/picture/still.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/report/picture/occasion.hpp"
+#include "lab/report/picture/still.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep::viz {
 

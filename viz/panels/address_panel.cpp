@@ -1,7 +1,7 @@
 // Keeps Model::address: a short name for what is shipped or new, and else a link. It draws nothing.
 #include <tuple>
 
-#include "sim/scenario/link/link.hpp"
+#include "lab/scenario/link/link.hpp"
 #include "viz/editor/experiment/file_form.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/panels/lab_panels.hpp"

@@ -7,8 +7,8 @@
 #include <tuple>
 #include <utility>
 
-#include "sim/platform/files.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/platform/files.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/document/draft.hpp"
 #include "viz/document/scripts.hpp"

@@ -3,9 +3,9 @@
 #include <sstream>
 
 #include "algorithms/registry.hpp"
-#include "sim/scenario/format/outside_files.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/scenario/format/outside_files.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "viz/editor/fault_edits.hpp"
 #include "viz/editor/fencing_edits.hpp"
 #include "viz/editor/lock_edits.hpp"

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "sim/scenario/format/user_lock.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/scenario/format/user_lock.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "viz/editor/fencing_edits.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/panels/editor_sections.hpp"

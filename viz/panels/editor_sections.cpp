@@ -7,13 +7,13 @@
 #include <span>
 
 #include "algorithms/registry.hpp"
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/wording.hpp"
 #include "sim/services/list/services.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/name_edits.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/system_edits.hpp"
-#include "viz/lab/hand.hpp"
+#include "viz/rerun/hand.hpp"
 #include "viz/shell/controls.hpp"
 
 namespace lockstep::viz {

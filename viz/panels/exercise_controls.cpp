@@ -4,8 +4,8 @@
 #include <array>
 
 #include "algorithms/registry.hpp"
-#include "sim/input/units.hpp"
-#include "sim/teach/grade/plain_words.hpp"
+#include "lab/input/units.hpp"
+#include "lab/teach/grade/plain_words.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/shell/controls.hpp"
 

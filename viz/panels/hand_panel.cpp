@@ -5,7 +5,7 @@
 
 #include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
-#include "viz/lab/hand.hpp"
+#include "viz/rerun/hand.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/menu.hpp"

@@ -4,9 +4,9 @@
 #include <charconv>
 #include <sstream>
 
-#include "sim/input/units.hpp"
+#include "lab/input/units.hpp"
 #include "viz/editor/live_faults.hpp"
-#include "viz/lab/hand.hpp"
+#include "viz/rerun/hand.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/palette.hpp"
 

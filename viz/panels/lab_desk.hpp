@@ -7,15 +7,15 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/exercise.hpp"
+#include "lab/report/exercise.hpp"
 #include "viz/editor/edit.hpp"
-#include "viz/lab/branches.hpp"
-#include "viz/lab/diagnosis.hpp"
-#include "viz/lab/latest.hpp"
-#include "viz/lab/seed_search.hpp"
-#include "viz/lab/parameters.hpp"
-#include "viz/lab/review.hpp"
-#include "viz/lab/view_file.hpp"
+#include "viz/rerun/branches.hpp"
+#include "viz/rerun/diagnosis.hpp"
+#include "viz/rerun/latest.hpp"
+#include "viz/rerun/seed_search.hpp"
+#include "viz/rerun/parameters.hpp"
+#include "viz/rerun/review.hpp"
+#include "viz/rerun/view_file.hpp"
 #include "viz/shell/actions.hpp"
 #include "viz/shell/meter.hpp"
 #include "viz/shell/model.hpp"

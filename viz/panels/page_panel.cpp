@@ -1,7 +1,7 @@
 // The lock's own page: its published steps, with the one marked at which the selected client is.
 #include <fmt/format.h>
 
-#include "sim/scenario/format/user_lock.hpp"
+#include "lab/scenario/format/user_lock.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/story/pages.hpp"

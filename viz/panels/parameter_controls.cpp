@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "sim/scenario/variation.hpp"
+#include "lab/scenario/variation.hpp"
 #include "viz/shell/controls.hpp"
 
 namespace lockstep::viz {

@@ -1,8 +1,8 @@
 // Numbers of the stretch that was marked with Shift and drag.
 #include <fmt/format.h>
 
-#include "sim/analysis/index/wording.hpp"
-#include "sim/report/picture/range_stats.hpp"
+#include "lab/analysis/index/wording.hpp"
+#include "lab/report/picture/range_stats.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/panels.hpp"
 

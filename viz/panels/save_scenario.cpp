@@ -2,16 +2,16 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "sim/scenario/format/lua_file_name.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/teach/course/puzzle.hpp"
+#include "lab/scenario/format/lua_file_name.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/teach/course/puzzle.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/document/scenario_file.hpp"
 #include "viz/editor/experiment/file_form.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/saved_forms.hpp"
-#include "viz/lab/edits.hpp"
+#include "viz/rerun/edits.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/palette.hpp"
 

@@ -1,16 +1,16 @@
 // What the lab saves besides its scenario: the view, a draft, a link, a page. Text only; whoever may touch files writes it.
-#include "sim/scenario/format/outside_files.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/scenario/format/outside_files.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/document/draft.hpp"
 #include "viz/document/scenario_file.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/saved_forms.hpp"
-#include "viz/lab/view_file.hpp"
+#include "viz/rerun/view_file.hpp"
 #include "viz/panels/lab_panels.hpp"
-#include "sim/report/telling/page_html.hpp"
-#include "viz/lab/edits.hpp"
+#include "lab/report/telling/page_html.hpp"
+#include "viz/rerun/edits.hpp"
 #include "viz/editor/view_link.hpp"
 
 #include <fmt/format.h>

@@ -1,7 +1,7 @@
 // The world at the cursor: who is inside, every key with its time to live on each clock, what is under way.
 #include <fmt/format.h>
 
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/wording.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/panels/service_tables.hpp"

@@ -1,7 +1,7 @@
 #include "viz/panels/story_desk.hpp"
 
-#include "sim/analysis/contract/breach_cause.hpp"
-#include "sim/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/contract/breach_cause.hpp"
+#include "lab/analysis/tested_cause/tested_cause.hpp"
 
 namespace lockstep::viz {
 

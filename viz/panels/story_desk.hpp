@@ -4,11 +4,11 @@
 
 #include <memory>
 
-#include "viz/lab/latest.hpp"
+#include "viz/rerun/latest.hpp"
 #include "viz/shell/model.hpp"
 #include "viz/story/inspection.hpp"
 #include "viz/story/pages.hpp"
-#include "sim/report/telling/narration.hpp"
+#include "lab/report/telling/narration.hpp"
 #include "viz/story/walk.hpp"
 
 namespace lockstep::viz {

@@ -1,7 +1,7 @@
 // What the checks say about the run, worst first; a click leads to the evidence.
 #include <fmt/format.h>
 
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/wording.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/file_verdict.hpp"
 #include "viz/shell/panels.hpp"

@@ -2,12 +2,12 @@
 
 #include <fmt/ranges.h>
 
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/wording.hpp"
 #include "sim/kernel/phrases.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/teach/grade/allowed_faults.hpp"
-#include "sim/teach/schedule/same_moves.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/teach/grade/allowed_faults.hpp"
+#include "lab/teach/schedule/same_moves.hpp"
 #include "viz/panels/lab_panels.hpp"
 
 namespace lockstep::viz {

@@ -6,11 +6,11 @@
 #include <memory>
 #include <optional>
 
-#include "sim/report/stage/walkthrough.hpp"
-#include "sim/teach/course/puzzle.hpp"
-#include "sim/teach/schedule/client_code.hpp"
-#include "sim/teach/schedule/events.hpp"
-#include "sim/teach/schedule/moves.hpp"
+#include "lab/report/stage/walkthrough.hpp"
+#include "lab/teach/course/puzzle.hpp"
+#include "lab/teach/schedule/client_code.hpp"
+#include "lab/teach/schedule/events.hpp"
+#include "lab/teach/schedule/moves.hpp"
 #include "viz/panels/lab_desk.hpp"
 
 namespace lockstep::viz {

@@ -4,10 +4,10 @@
 #include <set>
 #include <sstream>
 
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/wording.hpp"
 #include "sim/kernel/ascii.hpp"
 #include "sim/kernel/phrases.hpp"
-#include "sim/report/stage/pen.hpp"
+#include "lab/report/stage/pen.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/schedule/schedule_parts.hpp"
 #include "viz/shell/by_hand_panel.hpp"

@@ -1,7 +1,7 @@
 // The parts of the workspace for stepping by hand. Each draws at the cursor of the present column.
 #pragma once
 
-#include "sim/report/stage/stage.hpp"
+#include "lab/report/stage/stage.hpp"
 #include "viz/schedule/schedule_desk.hpp"
 #include "viz/shell/panel.hpp"
 #include "viz/shell/sheet_mesh.hpp"

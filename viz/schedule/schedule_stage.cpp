@@ -1,7 +1,7 @@
 // The stage while stepping by hand: each message in flight is a label to click.
 #include <cmath>
 
-#include "sim/report/stage/stage.hpp"
+#include "lab/report/stage/stage.hpp"
 #include "viz/schedule/schedule_parts.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"

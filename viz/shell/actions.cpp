@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "sim/kernel/assert.hpp"
-#include "sim/input/units.hpp"
+#include "lab/input/units.hpp"
 
 namespace lockstep::viz {
 

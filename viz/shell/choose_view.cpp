@@ -8,10 +8,10 @@
 #include <cmath>
 #include <sstream>
 
-#include "sim/choose/advice_tables.hpp"
-#include "sim/choose/pasted_text.hpp"
-#include "sim/choose/plot_marks.hpp"
-#include "sim/scenario/batch.hpp"
+#include "extras/choose/advice_tables.hpp"
+#include "extras/choose/pasted_text.hpp"
+#include "extras/choose/plot_marks.hpp"
+#include "lab/scenario/batch.hpp"
 #include "viz/shell/column.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"

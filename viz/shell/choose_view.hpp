@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/choose/form/form_answer.hpp"
-#include "viz/lab/latest.hpp"
+#include "extras/choose/form/form_answer.hpp"
+#include "viz/rerun/latest.hpp"
 #include "viz/shell/panel.hpp"
 
 namespace lockstep::viz {

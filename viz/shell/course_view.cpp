@@ -6,7 +6,7 @@
 #include <cmath>
 #include <utility>
 
-#include "sim/report/stage/stage.hpp"
+#include "lab/report/stage/stage.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/editor/view_link.hpp"
 #include "viz/shell/column.hpp"

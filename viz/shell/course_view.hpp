@@ -5,9 +5,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/teach/course/course.hpp"
-#include "sim/teach/course/session.hpp"
-#include "viz/lab/latest.hpp"
+#include "lab/teach/course/course.hpp"
+#include "lab/teach/course/session.hpp"
+#include "viz/rerun/latest.hpp"
 #include "viz/shell/panel.hpp"
 
 namespace lockstep::viz {

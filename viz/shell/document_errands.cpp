@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/shell/errands.hpp"
 #include "viz/shell/palette.hpp"

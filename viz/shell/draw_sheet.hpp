@@ -3,7 +3,7 @@
 
 #include <cstddef>
 
-#include "sim/report/picture/sheet.hpp"
+#include "lab/report/picture/sheet.hpp"
 #include "viz/shell/fonts.hpp"
 #include "viz/story/picture_names.hpp"
 

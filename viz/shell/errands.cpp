@@ -7,21 +7,21 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/analysis/contract/suite.hpp"
-#include "sim/confirm/record/stored_run.hpp"
-#include "sim/input/file_names.hpp"
-#include "sim/input/portable_path.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/lua_file_name.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/user_lock.hpp"
-#include "sim/scenario/variant.hpp"
+#include "lab/analysis/contract/suite.hpp"
+#include "lab/real_run/stored_run.hpp"
+#include "lab/input/file_names.hpp"
+#include "lab/input/portable_path.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/lua_file_name.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/user_lock.hpp"
+#include "lab/scenario/variant.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/document/draft.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
-#include "viz/lab/background.hpp"
-#include "viz/lab/view_file.hpp"
+#include "viz/rerun/background.hpp"
+#include "viz/rerun/view_file.hpp"
 #include "viz/editor/view_link.hpp"
 
 namespace lockstep::viz {

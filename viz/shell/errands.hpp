@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/scenario/variation.hpp"
+#include "lab/scenario/variation.hpp"
 #include "viz/document/work_store.hpp"
 #include "viz/editor/view_link.hpp"
 #include "viz/shell/app.hpp"

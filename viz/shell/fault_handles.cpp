@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/wording.hpp"
 
 namespace lockstep::viz {
 

@@ -9,8 +9,8 @@
 #include <map>
 #include <sstream>
 
-#include "sim/platform/system.hpp"
-#include "sim/scenario/program_name.hpp"
+#include "lab/platform/system.hpp"
+#include "lab/scenario/program_name.hpp"
 
 namespace lockstep::viz {
 namespace {

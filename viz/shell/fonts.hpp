@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/picture/font_metrics.hpp"
+#include "lab/report/picture/font_metrics.hpp"
 #include "viz/shell/extra_glyphs.hpp"
 #include "viz/shell/font_files.hpp"
 #include "viz/shell/imgui_compat.hpp"

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "sim/report/stage/scrubber.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/report/stage/scrubber.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"
 #include "viz/shell/meter.hpp"

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "viz/lab/latest.hpp"
+#include "viz/rerun/latest.hpp"
 #include "viz/shell/panel.hpp"
 
 namespace lockstep::viz {

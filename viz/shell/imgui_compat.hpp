@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "sim/report/picture/colour.hpp"
-#include "sim/report/picture/sheet.hpp"
+#include "lab/report/picture/colour.hpp"
+#include "lab/report/picture/sheet.hpp"
 #include "viz/story/picture_names.hpp"
 
 namespace lockstep::viz {

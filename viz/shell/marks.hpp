@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/report/picture/sheet.hpp"
+#include "lab/report/picture/sheet.hpp"
 #include "viz/shell/focus.hpp"
 #include "viz/story/picture_names.hpp"
 

@@ -7,7 +7,7 @@
 #include <set>
 #include <tuple>
 
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/wording.hpp"
 #include "viz/editor/fault_edits.hpp"
 #include "viz/shell/draw_sheet.hpp"
 

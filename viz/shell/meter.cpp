@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "sim/analysis/index/wording.hpp"
-#include "sim/scenario/run.hpp"
-#include "viz/lab/background.hpp"
+#include "lab/analysis/index/wording.hpp"
+#include "lab/scenario/run.hpp"
+#include "viz/rerun/background.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -7,7 +7,7 @@
 #include <memory>
 #include <string>
 
-#include "sim/report/picture/recording.hpp"
+#include "lab/report/picture/recording.hpp"
 #include "viz/story/picture_names.hpp"
 
 namespace lockstep::viz {

@@ -7,14 +7,14 @@
 #include <iterator>
 #include <utility>
 
-#include "sim/analysis/index/wording.hpp"
-#include "sim/report/picture/excerpt.hpp"
+#include "lab/analysis/index/wording.hpp"
+#include "lab/report/picture/excerpt.hpp"
 #include "viz/editor/process_edits.hpp"
-#include "viz/lab/background.hpp"
+#include "viz/rerun/background.hpp"
 #include "viz/story/doubts.hpp"
 #include "viz/story/filter.hpp"
 #include "viz/story/pattern.hpp"
-#include "sim/analysis/index/short_times.hpp"
+#include "lab/analysis/index/short_times.hpp"
 
 namespace lockstep::viz {
 

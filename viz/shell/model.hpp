@@ -10,16 +10,16 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/picture/axis.hpp"
-#include "sim/report/picture/look.hpp"
-#include "sim/report/picture/recording.hpp"
-#include "sim/report/picture/still.hpp"
-#include "sim/report/picture/timeline.hpp"
-#include "sim/report/picture/view.hpp"
+#include "lab/report/picture/axis.hpp"
+#include "lab/report/picture/look.hpp"
+#include "lab/report/picture/recording.hpp"
+#include "lab/report/picture/still.hpp"
+#include "lab/report/picture/timeline.hpp"
+#include "lab/report/picture/view.hpp"
 #include "viz/document/document.hpp"
 #include "viz/editor/fault_edits.hpp"
-#include "viz/lab/lessons.hpp"
-#include "viz/lab/view_file.hpp"
+#include "viz/rerun/lessons.hpp"
+#include "viz/rerun/view_file.hpp"
 #include "viz/shell/panes.hpp"
 #include "viz/story/picture_names.hpp"
 

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <cctype>
 
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/wording.hpp"
 #include "sim/check/conclusion.hpp"
-#include "sim/scenario/format/user_lock.hpp"
+#include "lab/scenario/format/user_lock.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/file_verdict.hpp"
 #include "viz/shell/meter.hpp"

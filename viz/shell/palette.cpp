@@ -5,10 +5,10 @@
 #include <optional>
 #include <sstream>
 
-#include "sim/input/file_names.hpp"
+#include "lab/input/file_names.hpp"
 #include "sim/kernel/ascii.hpp"
-#include "sim/scenario/format/lua_file_name.hpp"
-#include "viz/lab/background.hpp"
+#include "lab/scenario/format/lua_file_name.hpp"
+#include "viz/rerun/background.hpp"
 #include "viz/shell/controls.hpp"
 
 namespace lockstep::viz {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "sim/report/stage/screen.hpp"
+#include "lab/report/stage/screen.hpp"
 #include "viz/editor/live_faults.hpp"
 #include "viz/shell/panel.hpp"
 

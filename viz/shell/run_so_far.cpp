@@ -1,6 +1,6 @@
 #include "viz/shell/run_so_far.hpp"
 
-#include "sim/report/picture/run_until.hpp"
+#include "lab/report/picture/run_until.hpp"
 
 namespace lockstep::viz {
 

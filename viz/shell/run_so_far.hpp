@@ -2,7 +2,7 @@
 // own, since a bar or label of the whole run would tell how that ends.
 #pragma once
 
-#include "viz/lab/latest.hpp"
+#include "viz/rerun/latest.hpp"
 #include "viz/shell/model.hpp"
 
 namespace lockstep::viz {

@@ -5,7 +5,7 @@
 #include <cmath>
 #include <cstdlib>
 
-#include "viz/lab/background.hpp"
+#include "viz/rerun/background.hpp"
 #include "viz/shell/actions.hpp"
 #include "viz/shell/palette.hpp"
 #include "viz/shell/stepping.hpp"

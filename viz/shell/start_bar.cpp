@@ -6,9 +6,9 @@
 #include <array>
 #include <cctype>
 
-#include "sim/report/stage/pen.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/user_lock.hpp"
+#include "lab/report/stage/pen.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/user_lock.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"
 

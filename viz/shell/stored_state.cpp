@@ -1,4 +1,4 @@
-// The errands that outlast the program: a student's progress, drafts and recent files. sim/teach/README.md defines
+// The errands that outlast the program: a student's progress, drafts and recent files. lab/teach/README.md defines
 // their files.
 #include <filesystem>
 #include <fstream>

@@ -4,7 +4,7 @@
 #include <optional>
 #include <tuple>
 
-#include "sim/report/picture/timeline.hpp"
+#include "lab/report/picture/timeline.hpp"
 #include "viz/shell/fault_handles.hpp"
 #include "viz/shell/message_handles.hpp"
 #include "viz/shell/panel.hpp"

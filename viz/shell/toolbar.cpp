@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <array>
 
-#include "viz/lab/background.hpp"
+#include "viz/rerun/background.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/menu.hpp"
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "algorithms/registry.hpp"
-#include "sim/analysis/index/wording.hpp"
-#include "sim/scenario/triggers.hpp"
+#include "lab/analysis/index/wording.hpp"
+#include "lab/scenario/triggers.hpp"
 
 namespace lockstep::viz {
 namespace {

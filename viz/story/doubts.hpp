@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "sim/report/picture/recording.hpp"
+#include "lab/report/picture/recording.hpp"
 
 namespace lockstep::viz {
 

@@ -7,7 +7,7 @@
 
 #include "sim/kernel/ascii.hpp"
 #include "sim/services/list/words.hpp"
-#include "sim/input/units.hpp"
+#include "lab/input/units.hpp"
 
 namespace lockstep::viz {
 namespace {

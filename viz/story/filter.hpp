@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/report/telling/told.hpp"
+#include "lab/report/telling/told.hpp"
 #include "viz/story/picture_names.hpp"
 
 namespace lockstep::viz {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/wording.hpp"
 #include "sim/services/list/words.hpp"
 
 namespace lockstep::viz {

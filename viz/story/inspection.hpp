@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/state/process_log.hpp"
-#include "sim/report/telling/told.hpp"
+#include "lab/report/state/process_log.hpp"
+#include "lab/report/telling/told.hpp"
 #include "viz/story/picture_names.hpp"
 #include "viz/story/traffic.hpp"
 

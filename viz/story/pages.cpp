@@ -1,7 +1,7 @@
 #include "viz/story/pages.hpp"
 
 #include "algorithms/registry.hpp"
-#include "sim/scenario/format/settings.hpp"
+#include "lab/scenario/format/settings.hpp"
 
 namespace lockstep::viz {
 

@@ -4,8 +4,8 @@
 #include <cstddef>
 
 #include "sim/lock/page.hpp"
-#include "sim/scenario/format/scenario.hpp"
-#include "sim/report/state/process_log.hpp"
+#include "lab/scenario/format/scenario.hpp"
+#include "lab/report/state/process_log.hpp"
 #include "viz/story/traffic.hpp"
 
 namespace lockstep::viz {

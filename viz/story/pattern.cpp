@@ -4,7 +4,7 @@
 #include <cctype>
 
 #include "sim/kernel/ascii.hpp"
-#include "sim/input/units.hpp"
+#include "lab/input/units.hpp"
 
 namespace lockstep::viz {
 namespace {

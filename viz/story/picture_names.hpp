@@ -1,4 +1,4 @@
-// The viewer shows the pictures of sim/report/picture, and uses their names as its own.
+// The viewer shows the pictures of lab/report/picture, and uses their names as its own.
 #pragma once
 
 namespace lockstep::picture {}

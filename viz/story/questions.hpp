@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/telling/told.hpp"
+#include "lab/report/telling/told.hpp"
 #include "viz/story/picture_names.hpp"
 
 namespace lockstep::viz {

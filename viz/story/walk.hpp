@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/analysis/index/causality.hpp"
-#include "sim/report/telling/told.hpp"
+#include "lab/analysis/index/causality.hpp"
+#include "lab/report/telling/told.hpp"
 #include "viz/story/picture_names.hpp"
 
 namespace lockstep::viz {

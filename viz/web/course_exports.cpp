@@ -2,10 +2,10 @@
 #include <array>
 #include <optional>
 
-#include "sim/report/picture/sheet_svg.hpp"
-#include "sim/report/stage/stage.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/teach/course/session.hpp"
+#include "lab/report/picture/sheet_svg.hpp"
+#include "lab/report/stage/stage.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/teach/course/session.hpp"
 #include "viz/editor/view_link.hpp"
 #include "viz/web/browser.hpp"
 

@@ -3,9 +3,9 @@
 
 #include <memory>
 
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/run.hpp"
 #include "viz/web/browser.hpp"
 #include "viz/web/page.hpp"
 

@@ -1,12 +1,12 @@
 // What the page "Test a lock" calls in its worker: web/site/program.d.ts declares the function and its JSON.
 #include <sstream>
 
-#include "sim/analysis/contract/suite.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/scenario/link/untrusted.hpp"
-#include "sim/search/explore/budget.hpp"
-#include "sim/search/explore/report.hpp"
+#include "lab/analysis/contract/suite.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/scenario/link/untrusted.hpp"
+#include "lab/search/explore/budget.hpp"
+#include "lab/search/explore/report.hpp"
 #include "viz/web/browser.hpp"
 
 namespace lockstep::explore {

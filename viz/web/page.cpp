@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/lessons.hpp"
-#include "sim/scenario/link/link.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/lessons.hpp"
+#include "lab/scenario/link/link.hpp"
 #include "viz/headless/rasteriser.hpp"
 #include "viz/shell/accessibility.hpp"
 #include "viz/shell/redraw.hpp"

@@ -5,7 +5,7 @@
 #include <memory>
 #include <utility>
 
-#include "viz/lab/background.hpp"
+#include "viz/rerun/background.hpp"
 #include "viz/web/browser.hpp"
 
 namespace lockstep::viz {

@@ -15,7 +15,7 @@
 #include <string>
 #include <thread>
 
-#include "sim/platform/system.hpp"
+#include "lab/platform/system.hpp"
 #include "viz/headless/image.hpp"
 #include "viz/shell/errands.hpp"
 #include "viz/shell/redraw.hpp"

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "sim/report/picture/look.hpp"
-#include "sim/scenario/variation.hpp"
+#include "lab/report/picture/look.hpp"
+#include "lab/scenario/variation.hpp"
 #include "viz/shell/model.hpp"
 #include "viz/story/picture_names.hpp"
 

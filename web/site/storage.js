@@ -1,4 +1,4 @@
-// All that the pages keep in the browser: a stored format, which sim/teach/README.md defines.
+// All that the pages keep in the browser: a stored format, which lab/teach/README.md defines.
 //
 // A tab sees the others' writes late, so it never writes back what it has read. Each field of a record, and each member
 // of a field that is an object, has its own key in local storage, and a page stores only what the user has changed.

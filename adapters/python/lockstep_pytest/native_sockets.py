@@ -1,4 +1,4 @@
-"""The sockets of native code, such as libpq, which sim/application/shim/sockets_shim.cpp hands over."""
+"""The sockets of native code, such as libpq, which extras/application/shim/sockets_shim.cpp hands over."""
 
 import ctypes
 import errno

@@ -2,9 +2,9 @@
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/report/summary.hpp"
-#include "sim/scenario/format/warnings.hpp"
-#include "sim/search/explore/report.hpp"
+#include "lab/report/summary.hpp"
+#include "lab/scenario/format/warnings.hpp"
+#include "lab/search/explore/report.hpp"
 #include "tests/algorithms/user/support.hpp"
 #include "tests/support/quick.hpp"
 

@@ -1,7 +1,7 @@
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/scenario/format/write.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "tests/algorithms/user/support.hpp"
 
 using namespace lockstep;

@@ -3,8 +3,8 @@
 #include <fstream>
 #include <set>
 
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/search/explore/explore.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/search/explore/explore.hpp"
 #include "tests/algorithms/user/support.hpp"
 
 using namespace lockstep;

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 
 #include "algorithms/command/resp_parser.hpp"
-#include "sim/child/protocol.hpp"
+#include "algorithms/command/child/protocol.hpp"
 #include "sim/kernel/random.hpp"
 
 using namespace lockstep;

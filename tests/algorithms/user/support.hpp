@@ -4,8 +4,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <string>
 
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep::test {
 

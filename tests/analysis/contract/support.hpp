@@ -8,10 +8,10 @@
 #include <utility>
 #include <vector>
 
-#include "sim/input/units.hpp"
-#include "sim/report/summary.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/input/units.hpp"
+#include "lab/report/summary.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep::contract {
 

@@ -1,16 +1,16 @@
 // The causes of a symptom are those that a lock can have, with the conditions that arithmetic gives.
-#include "sim/choose/diagnosis/diagnosis.hpp"
+#include "extras/choose/diagnosis/diagnosis.hpp"
 
 #include <algorithm>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <set>
 
-#include "sim/choose/diagnosis/candidates.hpp"
-#include "sim/choose/diagnosis/pitfalls.hpp"
-#include "sim/choose/signs.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/scenario/run.hpp"
+#include "extras/choose/diagnosis/candidates.hpp"
+#include "extras/choose/diagnosis/pitfalls.hpp"
+#include "extras/choose/signs.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/scenario/run.hpp"
 #include "tests/choose/choose_support.hpp"
 
 namespace lockstep::choose::testing {

@@ -9,11 +9,11 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/analysis/failure.hpp"
-#include "sim/choose/form/form_answer.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/link/fragment.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/analysis/failure.hpp"
+#include "extras/choose/form/form_answer.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/link/fragment.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep::choose {
 namespace {

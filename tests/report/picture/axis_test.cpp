@@ -1,11 +1,11 @@
 // Time scales and views: what is where, and that nothing leads outside.
-#include "sim/report/picture/axis.hpp"
+#include "lab/report/picture/axis.hpp"
 
 #include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
 
-#include "sim/report/picture/view.hpp"
+#include "lab/report/picture/view.hpp"
 
 namespace lockstep::picture {
 namespace {

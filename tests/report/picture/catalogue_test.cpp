@@ -3,13 +3,13 @@
 #include <filesystem>
 #include <map>
 
-#include "sim/report/picture/range_stats.hpp"
-#include "sim/report/picture/timeline.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/report/picture/range_stats.hpp"
+#include "lab/report/picture/timeline.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "tests/support/quick.hpp"
-#include "sim/analysis/index/short_times.hpp"
-#include "sim/analysis/index/wording.hpp"
+#include "lab/analysis/index/short_times.hpp"
+#include "lab/analysis/index/wording.hpp"
 #include "sim/check/violation_text.hpp"
 
 namespace lockstep::picture {

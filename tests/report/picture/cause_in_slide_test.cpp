@@ -3,10 +3,10 @@
 #include <regex>
 
 #include "sim/check/conclusion.hpp"
-#include "sim/report/picture/excerpt.hpp"
-#include "sim/report/picture/still.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/report/picture/excerpt.hpp"
+#include "lab/report/picture/still.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::picture {

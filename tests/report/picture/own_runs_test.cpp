@@ -2,7 +2,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
 
-#include "sim/report/picture/timeline.hpp"
+#include "lab/report/picture/timeline.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/support/random_redlock.hpp"
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/picture/still.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/report/picture/still.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/services/list/state/readers.hpp"
 

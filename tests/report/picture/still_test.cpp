@@ -1,13 +1,13 @@
 // A run as a picture that stands still: what holds for every story, and what it says of some.
-#include "sim/report/picture/still.hpp"
+#include "lab/report/picture/still.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <string>
 #include <vector>
 
-#include "sim/report/picture/sheet_svg.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/report/picture/sheet_svg.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "sim/trace/store_operations.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/support/sample_traces.hpp"

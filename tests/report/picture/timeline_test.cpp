@@ -1,11 +1,11 @@
 // What the picture of a run shows, asked of its list of primitives.
-#include "sim/report/picture/timeline.hpp"
+#include "lab/report/picture/timeline.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <memory>
 #include <string>
 
-#include "sim/report/picture/sheet_svg.hpp"
+#include "lab/report/picture/sheet_svg.hpp"
 #include "tests/support/history_builder.hpp"
 
 namespace lockstep::picture {

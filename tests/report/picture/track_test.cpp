@@ -1,5 +1,5 @@
 // What is on a track is found by time, and the worst of a crowd is never lost.
-#include "sim/report/picture/track.hpp"
+#include "lab/report/picture/track.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

@@ -1,14 +1,14 @@
-#include "sim/report/stage/screen.hpp"
+#include "lab/report/stage/screen.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <cmath>
 
-#include "sim/analysis/near_misses.hpp"
-#include "sim/report/stage/boundary.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/analysis/near_misses.hpp"
+#include "lab/report/stage/boundary.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::stage {

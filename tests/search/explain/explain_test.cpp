@@ -1,11 +1,11 @@
-#include "sim/search/explain/explain.hpp"
+#include "lab/search/explain/explain.hpp"
 
 #include <sstream>
 
 #include "scenarios.hpp"
-#include "sim/program/common/command_line.hpp"
-#include "sim/program/common/commands.hpp"
-#include "sim/search/explain/experiment.hpp"
+#include "cli/common/command_line.hpp"
+#include "cli/common/commands.hpp"
+#include "lab/search/explain/experiment.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::testing {

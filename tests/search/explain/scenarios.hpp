@@ -1,8 +1,8 @@
 // Scenarios for the tests of causes, shrinking and explanations.
 #pragma once
 
-#include "sim/analysis/failure.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/analysis/failure.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "tests/scenario/catalogue_story.hpp"
 
 namespace lockstep::testing {

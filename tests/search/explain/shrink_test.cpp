@@ -1,7 +1,7 @@
-#include "sim/search/shrink/shrink.hpp"
+#include "lab/search/shrink/shrink.hpp"
 
 #include "scenarios.hpp"
-#include "sim/report/programs.hpp"
+#include "lab/report/programs.hpp"
 
 namespace lockstep::testing {
 namespace {

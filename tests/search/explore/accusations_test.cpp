@@ -8,10 +8,10 @@
 #include <set>
 
 #include "algorithms/registry.hpp"
-#include "sim/analysis/contract/breach_cause.hpp"
-#include "sim/analysis/contract/judge.hpp"
-#include "sim/analysis/tested_cause/tested_cause.hpp"
-#include "sim/scenario/format/settings.hpp"
+#include "lab/analysis/contract/breach_cause.hpp"
+#include "lab/analysis/contract/judge.hpp"
+#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/scenario/format/settings.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/search/explore/support.hpp"
 

@@ -3,7 +3,7 @@
 #include <catch2/generators/catch_generators_range.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/search/explore/report.hpp"
+#include "lab/search/explore/report.hpp"
 #include "tests/search/explore/support.hpp"
 #include "tests/support/quick.hpp"
 

@@ -3,7 +3,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "sim/check/words.hpp"
-#include "sim/report/picture/recording.hpp"
+#include "lab/report/picture/recording.hpp"
 #include "tests/search/explore/mutants.hpp"
 #include "tests/search/explore/support.hpp"
 

@@ -3,8 +3,8 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <sstream>
 
-#include "sim/analysis/contract/excuse.hpp"
-#include "sim/search/explore/report.hpp"
+#include "lab/analysis/contract/excuse.hpp"
+#include "lab/search/explore/report.hpp"
 #include "tests/search/explore/support.hpp"
 
 namespace lockstep::explore {

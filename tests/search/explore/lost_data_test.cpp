@@ -3,7 +3,7 @@
 
 #include <catch2/generators/catch_generators.hpp>
 
-#include "sim/analysis/contract/excuse.hpp"
+#include "lab/analysis/contract/excuse.hpp"
 #include "tests/analysis/counterexamples.hpp"
 #include "tests/search/explore/support.hpp"
 

@@ -8,7 +8,7 @@
 #include <algorithm>
 #include <random>
 
-#include "sim/input/units.hpp"
+#include "lab/input/units.hpp"
 #include "sim/kernel/defect.hpp"
 #include "tests/search/explore/mutants.hpp"
 #include "tests/search/explore/support.hpp"

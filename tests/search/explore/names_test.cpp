@@ -1,9 +1,9 @@
 // A verdict depends neither on a scenario's title nor on what its clients are called.
 #include <boost/algorithm/string/replace.hpp>
 
-#include "sim/analysis/contract/breach_cause.hpp"
+#include "lab/analysis/contract/breach_cause.hpp"
 #include "sim/kernel/random.hpp"
-#include "sim/sweep/engine/plan.hpp"
+#include "lab/sweep/engine/plan.hpp"
 #include "tests/search/explore/support.hpp"
 
 namespace lockstep::explore {

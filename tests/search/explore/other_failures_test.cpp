@@ -3,8 +3,8 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <set>
 
-#include "sim/analysis/contract/breach_cause.hpp"
-#include "sim/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/contract/breach_cause.hpp"
+#include "lab/analysis/tested_cause/tested_cause.hpp"
 #include "tests/search/explore/support.hpp"
 
 namespace lockstep::explore {

@@ -1,10 +1,10 @@
 // What a search that was cut short says about the rest.
-#include "sim/search/explore/result.hpp"
+#include "lab/search/explore/result.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/search/explore/report.hpp"
-#include "sim/search/explore/shard_file.hpp"
+#include "lab/search/explore/report.hpp"
+#include "lab/search/explore/shard_file.hpp"
 #include "tests/search/explore/support.hpp"
 
 namespace lockstep::explore {

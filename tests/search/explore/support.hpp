@@ -3,8 +3,8 @@
 
 #include <fstream>
 
-#include "sim/scenario/format/write.hpp"
-#include "sim/search/explore/explore.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/search/explore/explore.hpp"
 #include "tests/analysis/contract/support.hpp"
 #include "tests/support/quick.hpp"
 

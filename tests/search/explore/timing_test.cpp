@@ -2,7 +2,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <set>
 
-#include "sim/search/shrink/shrink.hpp"
+#include "lab/search/shrink/shrink.hpp"
 #include "tests/search/explore/support.hpp"
 #include "tests/support/quick.hpp"
 

@@ -1,5 +1,5 @@
 // A damaged archive gives a problem, or the bytes that were packed.
-#include "sim/teach/classroom/archive.hpp"
+#include "lab/teach/classroom/archive.hpp"
 
 #include <unistd.h>
 #include <zip.h>

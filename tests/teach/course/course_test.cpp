@@ -1,11 +1,11 @@
-#include "sim/teach/course/course.hpp"
+#include "lab/teach/course/course.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <regex>
 
-#include "sim/scenario/format/reader.hpp"
-#include "sim/teach/course/session.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/teach/course/session.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::course {

@@ -2,8 +2,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <filesystem>
 
-#include "sim/report/stage/walkthrough.hpp"
-#include "sim/teach/course/puzzle.hpp"
+#include "lab/report/stage/walkthrough.hpp"
+#include "lab/teach/course/puzzle.hpp"
 
 namespace lockstep::course {
 

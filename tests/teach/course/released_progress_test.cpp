@@ -3,8 +3,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/teach/course/course.hpp"
-#include "sim/teach/course/session.hpp"
+#include "lab/teach/course/course.hpp"
+#include "lab/teach/course/session.hpp"
 
 namespace lockstep::course {
 

@@ -2,8 +2,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/scenario/format/reader.hpp"
-#include "sim/teach/course/session.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/teach/course/session.hpp"
 
 namespace lockstep::grading {
 namespace {

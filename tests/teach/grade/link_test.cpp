@@ -1,10 +1,10 @@
-#include "sim/scenario/link/link.hpp"
+#include "lab/scenario/link/link.hpp"
 
 #include <zlib.h>
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/scenario/link/untrusted.hpp"
+#include "lab/scenario/link/untrusted.hpp"
 
 using namespace lockstep;
 

@@ -1,11 +1,11 @@
 // The rules of exercises that state none, and what is said of a change.
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/scenario/variation.hpp"
-#include "sim/teach/exercise/assessment.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/scenario/variation.hpp"
+#include "lab/teach/exercise/assessment.hpp"
 #include "tests/support/quick.hpp"
 
 using namespace lockstep;

@@ -5,11 +5,11 @@
 #include <filesystem>
 #include <fstream>
 
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/teach/grade/grade.hpp"
-#include "sim/teach/grade/solvable.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/teach/grade/grade.hpp"
+#include "lab/teach/grade/solvable.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::grading {

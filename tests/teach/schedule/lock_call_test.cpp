@@ -6,11 +6,11 @@
 #include <numeric>
 #include <sstream>
 
-#include "sim/input/units.hpp"
+#include "lab/input/units.hpp"
 #include "sim/kernel/random.hpp"
-#include "sim/scenario/format/reader.hpp"
+#include "lab/scenario/format/reader.hpp"
 #include "sim/services/redis/operations.hpp"
-#include "sim/teach/schedule/client_code.hpp"
+#include "lab/teach/schedule/client_code.hpp"
 
 namespace lockstep::schedule {
 namespace {

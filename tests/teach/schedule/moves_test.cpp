@@ -1,19 +1,19 @@
 // Generated moves on the catalogue and the puzzles, against the simulator's memory and a run of the saved file.
-#include "sim/teach/schedule/moves.hpp"
+#include "lab/teach/schedule/moves.hpp"
 
 #include <boost/algorithm/string/replace.hpp>
 #include <catch2/catch_test_macros.hpp>
 
 #include "sim/kernel/random.hpp"
-#include "sim/report/stage/walkthrough.hpp"
-#include "sim/scenario/format/lessons.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/report/stage/walkthrough.hpp"
+#include "lab/scenario/format/lessons.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "sim/services/list/words.hpp"
-#include "sim/teach/course/course.hpp"
-#include "sim/teach/grade/grade.hpp"
-#include "sim/teach/schedule/client_code.hpp"
-#include "sim/teach/schedule/events.hpp"
+#include "lab/teach/course/course.hpp"
+#include "lab/teach/grade/grade.hpp"
+#include "lab/teach/schedule/client_code.hpp"
+#include "lab/teach/schedule/events.hpp"
 #include "sim/trace/store_operations.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/teach/schedule/network_truth.hpp"

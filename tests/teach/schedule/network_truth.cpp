@@ -1,7 +1,7 @@
 // Compiled with -fno-access-control.
 #include "tests/teach/schedule/network_truth.hpp"
 
-#include "sim/scenario/build.hpp"
+#include "lab/scenario/build.hpp"
 #include "sim/services/list/words.hpp"
 
 namespace lockstep::schedule {

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "sim/scenario/format/scenario.hpp"
+#include "lab/scenario/format/scenario.hpp"
 
 namespace lockstep::schedule {
 

@@ -3,12 +3,12 @@
 
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/report/summary.hpp"
-#include "sim/search/explore/random_schedule.hpp"
+#include "lab/report/summary.hpp"
+#include "lab/search/explore/random_schedule.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/services/list/state/readers.hpp"
 #include "sim/services/list/words.hpp"
-#include "sim/teach/course/course.hpp"
+#include "lab/teach/course/course.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/support/random_redlock.hpp"
 #include "tests/viz/oracle/statements.hpp"

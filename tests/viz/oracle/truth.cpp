@@ -4,8 +4,8 @@
 #include <cstring>
 
 #include "sim/model/store.hpp"
-#include "sim/scenario/build.hpp"
-#include "sim/scenario/program.hpp"
+#include "lab/scenario/build.hpp"
+#include "lab/scenario/program.hpp"
 #include "sim/services/chubby/operations.hpp"
 #include "sim/services/chubby/server.hpp"
 #include "sim/services/consul/server.hpp"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/picture/recording.hpp"
+#include "lab/report/picture/recording.hpp"
 
 namespace lockstep::oracle {
 

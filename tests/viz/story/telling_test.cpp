@@ -1,10 +1,10 @@
 // Narration, questions, causes, search and differences of catalogue stories.
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/analysis/cause/cause.hpp"
+#include "lab/analysis/cause/cause.hpp"
 #include "told_run.hpp"
 #include "viz/story/filter.hpp"
-#include "sim/report/telling/narration.hpp"
+#include "lab/report/telling/narration.hpp"
 #include "viz/story/pattern.hpp"
 #include "viz/story/questions.hpp"
 #include "viz/story/walk.hpp"

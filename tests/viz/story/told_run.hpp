@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/telling/told.hpp"
-#include "sim/scenario/format/catalogue.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/run.hpp"
+#include "lab/report/telling/told.hpp"
+#include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/run.hpp"
 
 namespace lockstep::testing {
 

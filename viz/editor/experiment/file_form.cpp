@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/vocabulary.hpp"
-#include "sim/scenario/format/write.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/vocabulary.hpp"
+#include "lab/scenario/format/write.hpp"
 #include "viz/editor/experiment/settings.hpp"
 #include "viz/editor/experiment/variants.hpp"
 

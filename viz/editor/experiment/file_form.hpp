@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/input/json_text.hpp"
+#include "lab/input/json_text.hpp"
 
 namespace lockstep::viz {
 

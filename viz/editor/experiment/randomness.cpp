@@ -2,16 +2,16 @@
 
 #include <algorithm>
 
-#include "sim/input/units.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/vocabulary.hpp"
-#include "sim/scenario/value_list.hpp"
-#include "sim/sweep/engine/assumptions.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/vocabulary.hpp"
+#include "lab/scenario/value_list.hpp"
+#include "lab/sweep/engine/assumptions.hpp"
 #include "viz/editor/experiment/settings.hpp"
 #include "viz/editor/experiment/variants.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/system_edits.hpp"
-#include "viz/lab/hand.hpp"
+#include "viz/rerun/hand.hpp"
 
 namespace lockstep::viz {
 namespace {

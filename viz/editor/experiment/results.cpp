@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "sim/report/progress.hpp"
-#include "sim/scenario/batch.hpp"
-#include "sim/sweep/engine/crew.hpp"
+#include "lab/report/progress.hpp"
+#include "lab/scenario/batch.hpp"
+#include "lab/sweep/engine/crew.hpp"
 
 namespace lockstep::viz {
 

@@ -4,9 +4,9 @@
 #include <memory>
 #include <string>
 
-#include "sim/sweep/engine/experiment.hpp"
-#include "sim/sweep/engine/figures.hpp"
-#include "viz/lab/latest.hpp"
+#include "lab/sweep/engine/experiment.hpp"
+#include "lab/sweep/engine/figures.hpp"
+#include "viz/rerun/latest.hpp"
 
 namespace lockstep::viz {
 

@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <cmath>
 
-#include "sim/input/units.hpp"
-#include "sim/report/chart_scale.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/value_list.hpp"
-#include "sim/sweep/engine/experiment.hpp"
-#include "sim/sweep/engine/place_words.hpp"
+#include "lab/input/units.hpp"
+#include "lab/report/chart_scale.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/value_list.hpp"
+#include "lab/sweep/engine/experiment.hpp"
+#include "lab/sweep/engine/place_words.hpp"
 #include "viz/editor/experiment/variants.hpp"
 
 namespace lockstep::viz {

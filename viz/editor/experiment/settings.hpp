@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "viz/lab/parameters.hpp"
+#include "viz/rerun/parameters.hpp"
 
 namespace lockstep::viz {
 

@@ -3,12 +3,12 @@
 #include <algorithm>
 
 #include "algorithms/registry.hpp"
-#include "sim/input/units.hpp"
-#include "sim/scenario/format/reader.hpp"
-#include "sim/scenario/format/user_lock.hpp"
-#include "sim/scenario/format/write.hpp"
-#include "sim/scenario/link/untrusted.hpp"
-#include "sim/scenario/variant.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/format/user_lock.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/scenario/link/untrusted.hpp"
+#include "lab/scenario/variant.hpp"
 #include "viz/editor/experiment/file_form.hpp"
 #include "viz/editor/experiment/settings.hpp"
 

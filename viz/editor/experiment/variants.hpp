@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/scenario/format/scenario.hpp"
+#include "lab/scenario/format/scenario.hpp"
 #include "viz/editor/fencing_edits.hpp"
 
 namespace lockstep {

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "sim/input/problem.hpp"
-#include "sim/input/units.hpp"
-#include "sim/scenario/format/vocabulary.hpp"
-#include "sim/scenario/value_list.hpp"
+#include "lab/input/problem.hpp"
+#include "lab/input/units.hpp"
+#include "lab/scenario/format/vocabulary.hpp"
+#include "lab/scenario/value_list.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -1,5 +1,5 @@
 // Keeps the native addons of the simulated processes from real servers. Loaded as an addon itself,
-// sim/application/shim/sockets_shim.cpp has the kernel refuse every further connection of this process.
+// extras/application/shim/sockets_shim.cpp has the kernel refuse every further connection of this process.
 "use strict";
 
 function confineAddons() {

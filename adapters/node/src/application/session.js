@@ -1,4 +1,4 @@
-// Plays the processes of an application test, as sim/application/README.md describes.
+// Plays the processes of an application test, as extras/application/README.md describes.
 "use strict";
 const { syncBuiltinESMExports } = require("node:module");
 const { mock } = require("node:test");

@@ -1,0 +1,20 @@
+// In a clone, a program may lack what a command needs. Then ./lockstep builds that, and runs the command.
+#pragma once
+
+#include <cstdio>
+
+#include "lab/platform/system.hpp"
+#include "cli/common/exit_status.hpp"
+
+namespace lockstep {
+
+/// Returns only if it fails, with the exit status.
+inline int hand_over(const char* script, const char* option, int argc, char** argv) {
+  std::vector<std::string> arguments = {script, option};
+  arguments.insert(arguments.end(), argv + 1, argv + argc);
+  std::fprintf(stderr, "lockstep: this command is not built, and %s cannot build it: %s\n", script,
+               platform::replace_process(arguments).c_str());
+  return bad_input;
+}
+
+}  // namespace lockstep

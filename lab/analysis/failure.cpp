@@ -1,0 +1,96 @@
+#include "lab/analysis/failure.hpp"
+
+#include <algorithm>
+#include <numeric>
+
+#include "sim/check/conclusion.hpp"
+
+namespace lockstep {
+namespace {
+
+/// Of the checks that one mechanism violates, the one with the lowest rank is the root.
+std::ptrdiff_t root_rank(Check check) {
+  static constexpr Check order[] = {
+      Check::mutual_exclusion, Check::lease_overlap, Check::raft_safety, Check::stale_write,     Check::lost_update,
+      Check::oversold,         Check::ran_twice,     Check::token_order, Check::foreign_release, Check::deadlock,
+      Check::stuck_lock,       Check::starvation,    Check::never_ran};
+  return std::find(std::begin(order), std::end(order), check) - std::begin(order);
+}
+
+}  // namespace
+
+std::vector<Failure> failures_in(const Run& run) {
+  std::vector<std::size_t> all(run.violations.size());
+  std::iota(all.begin(), all.end(), 0);
+  return failures_in(run, all);
+}
+
+std::vector<Failure> failures_in(const Run& run, std::span<const std::size_t> violations) {
+  if (violations.empty()) return {};
+  std::vector<Violation> chosen;
+  for (const std::size_t i : violations) chosen.push_back(run.violations[i]);
+  const std::vector<Cause> causes = causes_of(run.trace, exports::Story(run.trace, run.history), chosen);
+  std::vector<Failure> failures;
+  for (std::size_t i = 0; i < causes.size(); ++i) {
+    const Check check = chosen[i].check;
+    auto failure = std::find_if(failures.begin(), failures.end(), [&](const Failure& each) {
+      if (is_user_check(check) || is_user_check(each.check)) return each.check == check;
+      return each.mechanism == causes[i].mechanism;
+    });
+    if (failure == failures.end()) failure = failures.insert(failure, {check, causes[i].mechanism, {}, i, {}});
+    failure->checks.set(static_cast<std::size_t>(check));
+    if (root_rank(check) >= root_rank(failure->check)) continue;
+    failure->check = check;
+    failure->violation = i;
+  }
+  for (Failure& failure : failures) {
+    failure.cause = describe(run.trace, causes[failure.violation]);
+    failure.violation = violations[failure.violation];
+  }
+  const auto rank = [](const Failure& one) {
+    return std::tuple(!corrupts_data(one.checks), root_rank(one.check), one.violation);
+  };
+  std::sort(failures.begin(), failures.end(), [&](const Failure& a, const Failure& b) { return rank(a) < rank(b); });
+  return failures;
+}
+
+CheckSet violated_checks(const Run& run) {
+  CheckSet checks;
+  for (const Violation& violation : run.violations) checks.set(static_cast<std::size_t>(violation.check));
+  return checks;
+}
+
+std::vector<Check> listed_checks(const CheckSet& checks) {
+  std::vector<Check> list;
+  for (const std::size_t i : check_numbers())
+    if (checks[i]) list.push_back(static_cast<Check>(i));
+  return list;
+}
+
+std::vector<std::string> check_names(const CheckSet& checks) {
+  std::vector<std::string> names;
+  for (const Check check : listed_checks(checks)) names.emplace_back(name_of(check));
+  return names;
+}
+
+std::string check_titles(const CheckSet& checks, Mechanism mechanism) {
+  std::string text;
+  for (const Check check : listed_checks(checks)) text.append(text.empty() ? "" : ", ") += title_of(check, mechanism);
+  return text;
+}
+
+bool corrupts_data(const CheckSet& checks) {
+  const auto list = listed_checks(checks);
+  return std::any_of(list.begin(), list.end(), is_about_data);
+}
+
+Scenario with_expectations(Scenario scenario) {
+  scenario.expect = {};
+  scenario.expect.sometimes = listed_checks(violated_checks(run(scenario)));
+  scenario.lesson.clear();
+  scenario.exercise.clear();
+  scenario.answer.clear();
+  return scenario;
+}
+
+}  // namespace lockstep

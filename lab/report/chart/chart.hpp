@@ -1,0 +1,106 @@
+// Charts of estimates with their intervals: bars, curves and heat maps. They are painted on a Sheet, so the viewer, an
+// SVG file and an HTML page show the same picture.
+#pragma once
+
+#include <algorithm>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "lab/report/axis_scale.hpp"
+#include "lab/report/picture/look.hpp"
+#include "lab/report/picture/sheet.hpp"
+#include "lab/report/plain_numbers.hpp"
+
+namespace lockstep::chart {
+
+struct Cell {
+  std::optional<Estimate> estimate{};
+  std::string text{};        ///< "4.2 %"; without an estimate, why there is none
+  std::string interval{};    ///< "2.1 to 7.4 %", or what stands in its place: "not exercised"
+  std::string tooltip{};     ///< a whole sentence
+  std::size_t point = 0;     ///< the caller's number; cells with the same one show the same runs
+  bool is_doubtful = false;  ///< the runs could not have failed
+  std::size_t colour = 0;    ///< of its bar or curve
+  bool is_lower_bound = false;
+};
+
+struct Axis {
+  std::string title{};
+  std::vector<std::string> labels{};
+  std::vector<double> positions{};  ///< of a curve's columns: rising numbers
+};
+
+enum class Form : std::uint8_t {
+  bars,    ///< a bar for each row; there is one column
+  curves,  ///< a curve for each row
+  heat_map,
+  lines  ///< as curves, but over many columns without labels, and without dots
+};
+
+using Scale = AxisScale;
+
+/// A stretch of the columns' axis, such as the time of a fault.
+struct Shade {
+  double from = 0, to = 0;
+  double strength = 1;  ///< from 0 to 1
+  std::string label{};
+};
+
+struct Chart {
+  Form form = Form::bars;
+  std::string title{}, subtitle{};
+  MetricUnit unit = MetricUnit::share;
+  Axis rows{}, columns{};
+  std::vector<Cell> cells{};                                     ///< row by row
+  double darkest = 0;                                            ///< of a heat map: the value with the strongest colour
+  bool is_harm = true;                                           ///< more is worse
+  Scale x_scale = Scale::automatic, y_scale = Scale::automatic;  ///< of the columns, and of the values
+  MetricUnit x_unit = MetricUnit::number;                        ///< of the positions of lines
+  std::vector<Shade> shades{};
+  bool has_point_per_row = form == Form::lines;  ///< and not per cell
+
+  std::size_t column_count() const { return std::max(columns.labels.size(), columns.positions.size()); }
+  const Cell& at(std::size_t row, std::size_t column) const { return cells[row * column_count() + column]; }
+};
+
+/// Charts with a heading above them and a footnote below. Either may be empty.
+struct Figure {
+  std::string heading{}, footnote{};
+  std::vector<Chart> charts{};
+};
+
+/// Where a bar, a dot or a cell is.
+struct Mark {
+  picture::Area area;
+  std::size_t chart = 0;  ///< into Figure::charts
+  std::size_t point = 0;
+  std::string tooltip;
+};
+
+struct Painted {
+  picture::Sheet sheet;
+  std::vector<Mark> marks;
+  float height = 0;  ///< as asked, or more if the charts need it
+};
+
+/// From (0, 0), with its background. The charts are laid out in as many columns as fit.
+Painted paint(const Figure& figure, float width, float height, const picture::Look& look,
+              const picture::FontMetrics& metrics);
+
+/// "4.2 %", "1.25 s", "310".
+std::string value_text(double value, MetricUnit unit);
+
+/// "2.1 to 7.4 %": a unit that both ends have is written once.
+std::string interval_text(const Interval& interval, MetricUnit unit);
+
+/// Whether a scale cannot show some value, so that a ring marks the end of its interval instead.
+bool has_bounds(const Chart& chart);
+
+/// On white, 1280 by 720 unless it needs more height.
+std::string slide_svg(const Figure& figure);
+/// For an HTML page. `links` say where each point leads; an empty or missing one leads nowhere.
+std::string inline_svg(const Figure& figure, std::span<const std::string> links = {});
+
+}  // namespace lockstep::chart

@@ -1,0 +1,178 @@
+// The labels that come right after the steps: reads and writes, and the steps' messages with their replies.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "lab/analysis/index/wording.hpp"
+#include "lab/report/picture/painter.hpp"
+#include "sim/services/list/words.hpp"
+#include "sim/trace/abbreviated.hpp"
+
+namespace lockstep::picture {
+namespace {
+
+/// More on the screen cannot each have a label with a line to its sign.
+constexpr std::size_t accesses_max = 24;
+/// So many requests or events around a step are searched, which keeps a frame's cost independent of the run's length.
+constexpr std::ptrdiff_t searched_max = 500;
+
+using Requests = std::vector<const exports::Exchange*>;
+
+/// The request that is this event or led to it; for a grant, the last one that could have taken the lock.
+MessageId message_behind(const Recording& recording, std::size_t index) {
+  const std::span<const Fact> facts = recording.trace().facts();
+  const Fact& event = facts[index];
+  if (event.message) return event.message;
+  const bool is_change =
+      event.kind == FactKind::key_set || event.kind == FactKind::key_deleted || event.kind == FactKind::key_retimed;
+  const bool is_result = event.kind == FactKind::granted || event.kind == FactKind::extension_failed;
+  if (!is_change && !is_result && event.kind != FactKind::release_started) return {};
+  for (std::size_t away = 1; away < std::size_t{searched_max}; ++away)
+    for (const std::size_t i : {index + away, index - away}) {
+      if (i >= facts.size() || facts[i].process != event.process || (is_result ? i > index : facts[i].at != event.at))
+        continue;
+      const Fact& near = facts[i];
+      if (is_change ? near.kind == FactKind::command_executed && near.peer == event.peer
+                    : near.kind == FactKind::message_sent && near.acquisition == event.acquisition &&
+                          recording.trace().role_of(near.peer) == Role::node &&
+                          (event.kind != FactKind::granted || words_of(near.operation).use == Use::locking))
+        return near.message;
+    }
+  return {};
+}
+
+/// With the others of its round.
+Requests requests_with(const exports::Story& story, MessageId message) {
+  const auto& all = story.exchanges;
+  const auto own = std::partition_point(all.begin(), all.end(), [message](auto& one) { return one.message < message; });
+  if (!message || own == all.end() || own->message != message) return {};
+  const exports::Trip& trip = story.trips[own->trip];
+  if (trip.round == 0) return {&*own};
+  Requests round;
+  for (auto one = own - std::min(own - all.begin(), searched_max); one != all.end() && one - own < searched_max; ++one)
+    if (story.trips[one->trip].round == trip.round && story.trips[one->trip].acquisition == trip.acquisition)
+      round.push_back(&*one);
+  return round;
+}
+
+std::string reply_words(const Recording& recording, const exports::Exchange& request) {
+  if (request.end == exports::Exchange::End::no_connection) return "no connection";
+  if (request.end == exports::Exchange::End::timed_out) return "timeout";
+  if (request.end == exports::Exchange::End::cut_short && request.life.end >= recording.story.end)
+    return "no reply yet";
+  if (request.end != exports::Exchange::End::answered || !request.reply) return "no reply";
+  const Fact& reply = recording.fact(recording.story.trips[*request.reply].sent_fact);
+  if (reply.extra != 0 || reply.outcome == Outcome::unknown) return "error";
+  if (words_of(reply.operation).has_payload && reply.value != 0)
+    return abbreviated(recording.trace().payload(reply.value).text(), 12);
+  return reply.outcome == Outcome::yes ? "OK" : "no";
+}
+
+/// "SET NX PX: 3 of 5 OK", "DEL, in flight for 8 s: OK".
+std::string exchange_words(const Recording& recording, const Requests& requests) {
+  const std::vector<exports::Trip>& trips = recording.story.trips;
+  const exports::Trip& first = trips[requests.front()->trip];
+  const std::string name = message_name(recording, first);
+  if (requests.size() > 1) {
+    const auto yes = std::count_if(requests.begin(), requests.end(), [&](const exports::Exchange* one) {
+      return one->end == exports::Exchange::End::answered && one->reply && trips[*one->reply].outcome == Outcome::yes;
+    });
+    return fmt::format("{}: {} of {} OK", name, yes, requests.size());
+  }
+  const Duration flight = first.arrivals.empty() ? Duration(0) : first.arrivals.front() - first.sent;
+  const bool is_slow = flight.count() > slow_flights * recording.scene.typical_flight;
+  return fmt::format("{}{}: {}", name, is_slow ? ", in flight for " + exports::short_length(flight) : "",
+                     reply_words(recording, *requests.front()));
+}
+
+}  // namespace
+
+bool Painter::label_near(Point at, const LaneBox& lane, const std::string& words, Colour colour) {
+  const float wide = width(Face::small, words) + em(0.3F), high = in_.metrics.height(Face::small) * 1.1F;
+  const float top = std::max(lane.top, layout_.lanes.top), bottom = std::min(lane.bottom, layout_.lanes.bottom);
+  for (const float rows : {0.0F, 1.0F, -1.0F, 1.5F, -1.5F, 2.1F, -2.1F, 3.2F, -3.2F})
+    for (const float left : {at.x + em(0.52F), at.x - em(0.52F) - wide}) {
+      const Area box{left, at.y + (rows - 0.5F) * high, left + wide, at.y + (rows + 0.5F) * high};
+      if (box.left < layout_.plot.left || box.right > layout_.plot.right || box.top < top || box.bottom > bottom ||
+          !is_free(box))
+        continue;
+      taken_.push_back(box);
+      later_.push_back({box, {left + em(0.15F), box.top}, words, Face::small, colour, look_.ground.faded(0.9)});
+      leaders_.push_back({at, {left < at.x ? box.right : left, (box.top + box.bottom) / 2}, colour});
+      return true;
+    }
+  return false;
+}
+
+void Painter::place_accesses() {
+  for (std::size_t i = 0; i < scene_.lanes.size() && !in_.from_afar; ++i) {
+    const Lane& lane = scene_.lanes[i];
+    if (lane.role != Role::store || in_.is_hidden(i)) continue;
+    const Window shown = window(clock_of(lane));
+    const std::size_t first = lane.news.first_after(shown.begin), last = lane.news.first_from(shown.end, first);
+    if (last - first > accesses_max) continue;
+    const auto point_of = [&](const Item& item) {
+      return Point{x(clock_of(lane), item.begin), arrow_end_on(lane, layout_.boxes[i])};
+    };
+    const std::span<const Item> in_view = std::span(lane.news.items()).subspan(first, last - first);
+    std::vector<Item> items(in_view.begin(), in_view.end());
+    const auto rank = [](const Item& one) {
+      return std::pair(one.weight, static_cast<MarkLook>(one.look) != MarkLook::read);
+    };
+    std::stable_sort(items.begin(), items.end(), [&](const Item& a, const Item& b) { return rank(a) > rank(b); });
+    for (const Item& item : items) {
+      const Point at = point_of(item);
+      taken_.push_back(Area{at.x, at.y, at.x, at.y}.grown(em(0.35F)));
+    }
+    for (const Item& item : items) {
+      const std::string words = is_labelled(item.fact) ? "" : mark_words(lane, item);
+      const Colour colour = item.weight == Weight::danger ? look_.danger_text : look_.quiet;
+      if (!words.empty() && label_near(point_of(item), layout_.boxes[i], words, colour)) labelled_.push_back(item.fact);
+    }
+  }
+}
+
+/// Beside the arrow, where it passes no bar.
+void Painter::name_arrow(const Arrow& arrow, const std::string& words) {
+  const Lane &from = scene_.lanes[arrow.from], &to = scene_.lanes[arrow.to];
+  const Point start{x(clock_of(from), arrow.resent.value_or(arrow.sent)),
+                    arrow_end_on(from, layout_.boxes[arrow.from])};
+  const Point end{arrow.is_lost || arrow.is_under_way ? start.x : x(clock_of(to), arrow.arrived),
+                  arrow_end_on(to, layout_.boxes[arrow.to])};
+  const float half = in_.metrics.height(Face::small) * 0.56F;
+  const Colour colour = mixed(look_.ink, colour_of(from.process), 0.6);
+  const int stops = std::clamp(static_cast<int>(std::fabs(end.y - start.y) / em(0.3F)), 2, 100);
+  const LaneBox& own = layout_.boxes[arrow.from];
+  const std::string with_sender = fmt::format("{}'s {}", name(from.process), words);
+  for (const float on_bars_max : {0.1F, 2.0F})
+    for (int i = 1; i < stops; ++i) {
+      const float part = static_cast<float>(i) / static_cast<float>(stops);
+      const Point at{start.x + (end.x - start.x) * part, start.y + (end.y - start.y) * part};
+      // On another lane it would be taken for that process's request.
+      const bool is_on_own_lane = own.top <= at.y && at.y <= own.bottom;
+      if (share_on_bars({0, at.y - half, 0, at.y + half}) <= on_bars_max &&
+          label_near(at, {.top = at.y - half, .bottom = at.y + half}, is_on_own_lane ? words : with_sender, colour))
+        return;
+    }
+}
+
+void Painter::place_step_messages() {
+  const std::vector<Arrow>& arrows = scene_.arrows;
+  for (const CauseStep& step : in_.steps()) {
+    if (!step.fact) continue;
+    const Requests requests = requests_with(in_.recording.story, message_behind(in_.recording, *step.fact));
+    bool is_named = false;
+    for (const exports::Exchange* request : requests) {
+      const auto arrow = std::partition_point(arrows.begin(), arrows.end(),
+                                              [&](const Arrow& one) { return one.trip < request->trip; });
+      if (arrow == arrows.end() || arrow->trip != request->trip || !is_between_shown_lanes(*arrow) ||
+          std::count(step_arrows_.begin(), step_arrows_.end(), &*arrow) > 0)
+        continue;
+      step_arrows_.push_back(&*arrow);
+      if (!std::exchange(is_named, true)) name_arrow(*arrow, exchange_words(in_.recording, requests));
+    }
+  }
+}
+
+}  // namespace lockstep::picture

@@ -1,0 +1,156 @@
+#include "lab/report/picture/recording.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "lab/analysis/contract/breach_cause.hpp"
+#include "lab/analysis/run_expectations.hpp"
+#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/report/picture/excerpt.hpp"
+#include "lab/report/picture/run_until.hpp"
+#include "sim/services/list/words.hpp"
+#include "sim/trace/store_operations.hpp"
+
+namespace lockstep::picture {
+namespace {
+
+/// Those that the events of `part` refer to, under the same numbers.
+void copy_payloads(const Trace& whole, Trace& part) {
+  struct PayloadText : Payload {
+    explicit PayloadText(std::string line) : kept(std::move(line)) {}
+    std::string text() const override { return kept; }
+    std::string kept;
+  };
+  PayloadId copied = 0;
+  for (const Fact& fact : part.facts())
+    if (fact.kind == FactKind::message_sent && words_of(fact.operation).has_payload &&
+        (fact.outcome == Outcome::none || fact.extra == 0))
+      while (copied < fact.value) copied = part.add_payload(std::make_shared<PayloadText>(whole.payload(copied + 1).text()));
+}
+
+/// The beginning of a run has no count of events.
+bool is_whole(const Run& run) { return run.counters.events > 0; }
+/// A recording is made at every drag of a slider, so the test of its faults has a lower limit.
+constexpr std::uint64_t recording_tested_events_max = 400'000;
+
+/// A real run says so, and has no lesson or exercise: those are about the simulation.
+Scenario as_shown(Scenario scenario, const Run& run) {
+  if (!run.is_real || run.test_failure) return scenario;
+  scenario.title = "Real run: " + (scenario.title.empty() ? scenario.name : scenario.title);
+  scenario.lesson.clear();
+  scenario.exercise.clear();
+  return scenario;
+}
+
+}  // namespace
+
+Recording::Recording(Scenario of, Run recorded)
+    : scenario(as_shown(std::move(of), recorded)),
+      run(std::move(recorded)),
+      story(run.trace, run.history),
+      narrator(run.trace, run.is_real),
+      causality(run.trace),
+      scene(run.trace, story, run.violations, scenario, run.is_real),
+      verdict(is_whole(run) ? analysis::verdict_with_breach(scenario, run) : analysis::verdict_of(scenario, run)),
+      conclusion(verdict.conclusion),
+      headline(headline_violation(run.violations)),
+      cause(headline && !run.is_real
+                ? std::optional(tested_cause_of(scenario, run, story, run.violations[*headline], recording_tested_events_max))
+                : std::nullopt),
+      told_cause(cause && is_whole(run) ? analysis::with_breach_of_script(*cause, scenario, run) : cause),
+      reason(told_cause ? describe(run.trace, *told_cause) : ""),
+      short_reason(told_cause ? short_text_of(run.trace, *told_cause) : ""),
+      steps(told_cause ? steps_of(run.trace, story, run.violations, run.violations[*headline], *told_cause) : CauseSteps()),
+      callouts(callouts_of(run, story, headline, cause)),
+      folding(folded_lanes(*this)) {}
+
+void Recording::judge_expectations() const {
+  std::call_once(judges_, [this] {
+    if (!is_whole(run) || run.is_real) return;
+    analysis::Verdict continued = verdict;
+    analysis::RunExpectations judged =
+        analysis::expectations_of(scenario, run, Metrics(run, scenario), continued, 5 * recording_tested_events_max);
+    // The runs of a probability may exercise what this one does not.
+    for (JudgedExpectation& one : judged.expectations) one.was_exercised |= !scenario.expect.probabilities.empty();
+    test_verdict_ = decide(judged.expectations, judged.caveats, violated_checks(run), scenario.expect, {});
+    caveats_ = std::move(judged.caveats);
+  });
+}
+
+const std::vector<analysis::Caveat>& Recording::caveats() const {
+  judge_expectations();
+  return caveats_;
+}
+
+const analysis::TestVerdict& Recording::test_verdict() const {
+  judge_expectations();
+  return test_verdict_;
+}
+
+std::vector<std::string> Recording::warnings() const {
+  std::vector<std::string> sentences;
+  for (const analysis::Caveat& one : caveats())
+    if (needs_warning(one) && !one.is_intended) sentences.push_back("Warning: " + one.text + '.');
+  return sentences;
+}
+
+std::string Recording::conclusion_with_warning() const {
+  if (const analysis::Caveat* opening = opening_caveat(caveats(), verdict)) return opening->text + ". " + conclusion;
+  const std::vector<std::string> all = warnings();
+  return all.empty() ? conclusion : conclusion + ' ' + all.front();
+}
+
+std::size_t Recording::fact_at(TrueTime at) const {
+  const std::span<const Fact> facts = trace().facts();
+  const auto after =
+      std::upper_bound(facts.begin(), facts.end(), at, [](TrueTime t, const Fact& fact) { return t < fact.at; });
+  return after == facts.begin() ? 0 : static_cast<std::size_t>(after - facts.begin()) - 1;
+}
+
+std::string message_name(const Recording& recording, const exports::Trip& trip) {
+  // It carries a token, but nothing is fenced unless a store checks that.
+  if (trip.operation == store::op::write_fenced && !recording.scene.shows_tokens) return trip.is_reply ? "reply to write" : "write";
+  if (!words_of(trip.operation).has_payload)
+    return (trip.is_reply ? "reply to " : "") + std::string(lockstep::name_of(trip.operation));
+  if (trip.is_reply) return "reply";
+  const std::string text = recording.narrator.request(recording.fact(trip.sent_fact));
+  return text.substr(0, text.find(' '));
+}
+
+static RecordingPtr first_facts_of(const Recording& whole, std::size_t facts, TrueTime end) {
+  Run part;
+  part.seed = whole.run.seed;
+  part.bounds = whole.run.bounds;
+  const Trace& trace = whole.trace();
+  for (const ProcessInfo& process : trace.processes()) part.trace.declare_process(process.name, process.role);
+  for (std::uint32_t id = 1; id <= trace.resource_count(); ++id)
+    part.trace.declare_resource(std::string(trace.name_of(Resource(id))));
+  for (const Fact& fact : trace.facts().first(std::min(facts, trace.facts().size())))
+    if (fact.kind != FactKind::ended) part.trace.append(fact);
+  for (const Detail& detail : trace.details())
+    if (detail.fact < facts) part.trace.add_detail(detail);
+  copy_payloads(trace, part.trace);
+  part.trace.append({.at = std::max(part.trace.end(), end), .kind = FactKind::ended});
+  part.history = History(part.trace);
+  part.violations = check_all(part.trace, part.history, whole.scenario.bounds);
+  // A wait that is cut off looks like one without an end.
+  std::erase_if(part.violations, [&](const Violation& found) {
+    return std::none_of(whole.run.violations.begin(), whole.run.violations.end(),
+                        [&](const Violation& one) { return one.check == found.check && one.at <= part.trace.end(); });
+  });
+  return std::make_shared<const Recording>(whole.scenario, std::move(part));
+}
+
+RecordingPtr beginning_of(const Recording& whole, std::size_t facts) { return first_facts_of(whole, facts, {}); }
+RecordingPtr run_until(const Recording& whole, TrueTime end) { return first_facts_of(whole, whole.fact_at(end) + 1, end); }
+
+RecordingPtr record(Scenario scenario, const RunOptions& options) {
+  RunOptions detailed = options;
+  detailed.records_details = true;
+  Run done = lockstep::run(scenario, detailed);
+  RecordingPtr recording = std::make_shared<const Recording>(std::move(scenario), std::move(done));
+  recording->caveats();
+  return recording;
+}
+
+}  // namespace lockstep::picture

@@ -1,0 +1,36 @@
+// A variant of an experiment, made of the scenario's values by its overrides.
+#pragma once
+
+#include "lab/scenario/variation.hpp"
+
+namespace lockstep {
+
+/// The change of --variant has this pointer, and the variant's name as its value.
+inline constexpr std::string_view variant_pointer = "/variant";
+
+/// Whether a change at `outer` replaces what one at `inner` has made.
+bool covers(std::string_view outer, std::string_view inner);
+
+/// Equal for values that mean the same: 1s is 1000ms.
+std::string meaning_of(const Json& value);
+
+/// " --with /algorithm/ttl=5s", " --variant Redlock".
+std::string flag_of(const Change& change);
+
+/// Removes the settings that only other locks and services have, and returns their pointers.
+std::vector<std::string> remove_foreign_settings(Json& scenario);
+
+/// Removes the experiment, and what the file says about its own single run.
+void remove_experiment(Json& scenario);
+
+struct AppliedVariant {
+  std::vector<std::string> removed;  ///< pointers of the scenario's settings that the variant's lock or service lacks
+  std::vector<Problem> problems;
+};
+/// Needs: `variant` is an object. Its keys that are no pointers are ignored.
+AppliedVariant apply_variant(const Json& variant, Json& scenario);
+
+/// Makes an ordinary scenario of a file with an experiment.
+std::optional<Problem> select_variant(const std::string& name, Json& file);
+
+}  // namespace lockstep

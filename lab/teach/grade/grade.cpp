@@ -1,0 +1,150 @@
+#include "lab/teach/grade/grade.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "sim/kernel/defect.hpp"
+#include "sim/kernel/phrases.hpp"
+#include "lab/scenario/format/write.hpp"
+#include "lab/search/explore/explore.hpp"
+#include "lab/teach/exercise/assessment.hpp"
+#include "lab/teach/exercise/changes.hpp"
+#include "lab/teach/grade/allowed_faults.hpp"
+#include "lab/teach/grade/as_graded.hpp"
+#include "lab/teach/grade/contract_rules.hpp"
+#include "lab/teach/grade/plain_words.hpp"
+#include "lab/teach/grade/simplify.hpp"
+#include "lab/teach/grade/variants.hpp"
+
+namespace lockstep::grading {
+namespace {
+
+/// For the student, so without the answer.
+Json counterexample_of(Scenario scenario) {
+  scenario.title = std::string(counterexample_title) + scenario.name;
+  scenario.is_counterexample = true;
+  scenario.question = scenario.lesson = scenario.exercise = scenario.answer = "";
+  scenario.expect = {};
+  return to_json(scenario);
+}
+
+std::optional<Objection> objection_to_edits(const Exercise& exercise, const Json& values, const Scenario& scenario) {
+  const Exercise adapted = with_lock_of(exercise, scenario);
+  std::string reason = objection_to_changes(adapted, values, scenario);
+  if (reason.empty()) reason = objection_to_faults(exercise, scenario);
+  if (reason.empty()) return std::nullopt;
+  Objection objection{"", reason, reason, std::nullopt, false};
+  if (reason.starts_with('/')) {
+    std::vector<std::string> allowed;
+    for (const std::string& pointer : exercise.may_change) allowed.push_back(plain_setting(pointer, exercise.scenario));
+    objection.missed = fmt::format("this exercise does not let you change {}. You may change {}",
+                                   plain_setting(forbidden_change(adapted, values, scenario), exercise.scenario),
+                                   allowed.empty() ? "nothing" : in_a_row(allowed));
+  }
+  return objection;
+}
+
+std::optional<Objection> objection_to(const Exercise& exercise, const Json& values, const Scenario& scenario,
+                                      Effort& effort) {
+  if (std::optional<Objection> found = objection_to_edits(exercise, values, scenario)) return found;
+  effort.count_run();
+  effort.contract = contract_for(exercise, scenario);
+  std::optional<Objection> found =
+      objection_to_own_run(exercise, effort.contract, scenario, run(scenario, {.events_max = exercise.events_max}));
+  if (found && exercise.is_fix) return without_needless_faults(exercise, effort.contract, std::move(*found), scenario);
+  if (!found && exercise.is_fix) found = failing_variant(exercise, scenario, effort);
+  return found;
+}
+
+/// If the objection is a violation, the other faults are marked as not having fired.
+void keep_faults_of_cause(const Objection& objection, Run& run) {
+  const auto violation = std::find_if(run.violations.begin(), run.violations.end(),
+                                      [&](const Violation& one) { return name_of(one.check) == objection.rule; });
+  if (violation == run.violations.end()) return;
+  const Cause cause = tested_cause_of(*objection.shown_by, run, *violation);
+  if (cause.fault_test != FaultTest::minimal) return;
+  std::fill(run.fault_begins.begin(), run.fault_begins.end(), TrueTime::max());
+  for (const Evidence& one : cause.evidence)
+    if (one.occurrence) run.fault_begins[one.occurrence->fault] = one.at;
+}
+
+std::string sentence_for(const Objection& objection, const Scenario* submitted, std::uint64_t events_max) {
+  if (!objection.has_circumstances || !objection.shown_by || submitted == nullptr) return sentence_of(objection.missed);
+  const Scenario& shown = *objection.shown_by;
+  Run seen;
+  try {
+    seen = run(shown, {.events_max = events_max});
+    keep_faults_of_cause(objection, seen);
+  } catch (const std::exception&) {
+    seen.fault_begins.resize(shown.faults.size());  // the error is the objection, and it came after the faults
+  }
+  return sentence_of(objection.missed + circumstances_of(shown, seen, *submitted));
+}
+
+Objection error_of(std::string reason, std::string_view lead, std::optional<Scenario> shown_by = std::nullopt) {
+  std::string missed = fmt::format("{}: {}", lead, reason);
+  return {"", std::move(reason), std::move(missed), std::move(shown_by), false, Grade::Result::error};
+}
+
+}  // namespace
+
+Grade grade(const Exercise& exercise, const std::function<Submission()>& read, const GradeOptions& options) {
+  const DefectsThrow defects_throw;
+  Effort effort(options);
+  Submission submission;
+  std::optional<Objection> objection;
+  try {
+    submission = read();
+    if (submission.scenario) submission = as_graded(exercise, std::move(submission));
+    objection = submission.scenario ? objection_to(exercise, submission.values, *submission.scenario, effort)
+                                    : error_of(submission.problem, "this cannot be read");
+    if (!submission.scenario && submission.problem.starts_with("/algorithm/lua"))
+      objection->missed = "the Lua code" + submission.problem.substr(submission.problem.find(' '));
+  } catch (const std::exception& error) {
+    const bool is_students = dynamic_cast<const RunError*>(&error) != nullptr;
+    objection = error_of(error.what(), is_students ? "the run stops with an error" : "the simulator has failed",
+                         submission.scenario);
+    if (!is_students) objection->result = Grade::Result::defect;
+  }
+  // The run that was cut short says nothing about the lock, and would not fail if it were replayed.
+  if (effort.computes_too_much())
+    objection = error_of(fmt::format("the lock computes too much: over {} million Lua steps in all, plus {} per run",
+                                     Effort::lua_steps_at_first / 1'000'000, Effort::lua_steps_per_run),
+                         "it cannot be tested");
+  if (effort.is_stopped()) objection = error_of("it was stopped", "there is no grade");
+  Grade outcome{.runs = effort.runs(), .is_stopped = effort.is_stopped()};
+  if (!objection) return outcome;
+  outcome.result = objection->result;
+  outcome.sentence =
+      sentence_for(*objection, submission.scenario ? &*submission.scenario : nullptr, 20 * exercise.events_max);
+  outcome.reason = std::move(objection->reason);
+  if (objection->shown_by) outcome.counterexample = counterexample_of(std::move(*objection->shown_by));
+  return outcome;
+}
+
+std::vector<Problem> problems_of_fault_model(const Exercise& exercise) {
+  if (exercise.fault_model.empty()) return {};
+  std::vector<std::string> sentences;
+  explore::Options options{.menu = explore::parse_menu(exercise.fault_model, sentences), .max_faults = 0};
+  options.finishes = options.compares = false;
+  options.timing = explore::fixed_timing;
+  if (sentences.empty() && explore::search(exercise.scenario, options).menu.empty())
+    sentences.emplace_back("none of these faults fits the scenario");
+  std::vector<Problem> problems;
+  problems.reserve(sentences.size());
+  for (std::string& sentence : sentences) problems.push_back({"/fault_model", "", std::move(sentence), ""});
+  return problems;
+}
+
+Grade grade(const Exercise& exercise, const std::string& path) {
+  return grade(exercise, [&] { return read_submission(exercise, path); });
+}
+
+Grade grade(const Exercise& exercise, Submission submission, const GradeOptions& options) {
+  return grade(
+      exercise, [&submission] { return std::move(submission); }, options);
+}
+
+}  // namespace lockstep::grading
