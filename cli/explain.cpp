@@ -9,11 +9,10 @@
 #include <CLI/CLI.hpp>
 #include <filesystem>
 
-#include "lab/input/units.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "cli/common/failure_command.hpp"
 #include "cli/common/timing_options.hpp"
 #include "cli/explain_breach.hpp"
+#include "lab/input/units.hpp"
 #include "lab/report/summary.hpp"
 #include "lab/report/table.hpp"
 #include "lab/report/text_page.hpp"
@@ -22,6 +21,7 @@
 #include "lab/scenario/format/settings.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/scenario/program_name.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep {
 namespace {

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "lab/analysis/contract/judge.hpp"
 #include "algorithms/command/child/lock_command.hpp"
+#include "lab/analysis/contract/judge.hpp"
 #include "lab/report/breach_lines.hpp"
 #include "lab/report/output.hpp"
 #include "lab/scenario/format/settings.hpp"

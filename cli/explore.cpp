@@ -10,15 +10,15 @@
 #include <iterator>
 
 #include "algorithms/command/child/lock_command.hpp"
-#include "lab/input/input_log.hpp"
-#include "lab/input/typed_values.hpp"
-#include "lab/input/units.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/lock_alone.hpp"
 #include "cli/common/run_options.hpp"
 #include "cli/common/scenario_files.hpp"
 #include "cli/common/shard_option.hpp"
 #include "cli/common/timing_options.hpp"
+#include "lab/input/input_log.hpp"
+#include "lab/input/typed_values.hpp"
+#include "lab/input/units.hpp"
 #include "lab/report/output.hpp"
 #include "lab/report/progress.hpp"
 #include "lab/report/table.hpp"

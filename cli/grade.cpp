@@ -6,13 +6,12 @@
 #include <filesystem>
 #include <set>
 
-#include "lab/input/input_log.hpp"
-#include "lab/input/portable_file_stem.hpp"
-#include "sim/kernel/ascii.hpp"
 #include "cli/check.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/run_options.hpp"
 #include "cli/common/scenario_files.hpp"
+#include "lab/input/input_log.hpp"
+#include "lab/input/portable_file_stem.hpp"
 #include "lab/report/output.hpp"
 #include "lab/report/progress.hpp"
 #include "lab/scenario/batch.hpp"
@@ -22,6 +21,7 @@
 #include "lab/teach/classroom/roster.hpp"
 #include "lab/teach/grade/gradebook.hpp"
 #include "lab/teach/grade/solvable.hpp"
+#include "sim/kernel/ascii.hpp"
 
 namespace lockstep {
 namespace {

@@ -7,8 +7,8 @@
 
 #include <CLI/CLI.hpp>
 
-#include "lab/analysis/tested_cause/tested_cause.hpp"
 #include "cli/common/failure_command.hpp"
+#include "lab/analysis/tested_cause/tested_cause.hpp"
 #include "lab/report/programs.hpp"
 #include "lab/report/text_page.hpp"
 #include "lab/scenario/format/write.hpp"

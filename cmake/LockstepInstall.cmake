@@ -15,8 +15,10 @@ if(LOCKSTEP_HAS_WINDOW)
   install(FILES viz/window/lockstep.desktop DESTINATION ${CMAKE_INSTALL_DATADIR}/applications)
   install(FILES viz/window/lockstep.svg DESTINATION ${CMAKE_INSTALL_DATADIR}/icons/hicolor/scalable/apps)
 endif()
-if(TARGET lockstep-clock)
-  install(TARGETS lockstep-clock lockstep-postgres lockstep-sockets LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}/lockstep)
+if(TARGET lockstep-real)
+  # A quick build has them only after their first use.
+  install(TARGETS lockstep-real RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} OPTIONAL)
+  install(TARGETS lockstep-clock lockstep-postgres lockstep-sockets LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}/lockstep OPTIONAL)
 endif()
 
 # Side by side as in the source tree, so that the links between them work.

@@ -1,7 +1,7 @@
 # cmake -DROOT=... -DOUT=... -P SourceFingerprint.cmake: a header with a hash over all sources that decide what a run
 # does and what is counted of it. Journals hold it, so that runs of different programs are never added up.
-file(GLOB_RECURSE sources RELATIVE ${ROOT} ${ROOT}/sim/*.?pp ${ROOT}/algorithms/*.?pp)
-list(FILTER sources EXCLUDE REGEX "^sim/(report/(chart|exports|picture)|program)/")
+file(GLOB_RECURSE sources RELATIVE ${ROOT} ${ROOT}/sim/*.?pp ${ROOT}/algorithms/*.?pp ${ROOT}/lab/*.?pp)
+list(FILTER sources EXCLUDE REGEX "^lab/report/(chart|exports|picture)/")
 list(SORT sources)
 set(all "")
 foreach(source ${sources})

@@ -7,10 +7,10 @@
 #include <optional>
 
 #include "algorithms/command/alarm.hpp"
-#include "algorithms/command/sockets.hpp"
-#include "algorithms/user/held_leases.hpp"
 #include "algorithms/command/child/lock_command.hpp"
 #include "algorithms/command/child/protocol.hpp"
+#include "algorithms/command/sockets.hpp"
+#include "algorithms/user/held_leases.hpp"
 #include "sim/lock/options.hpp"
 
 namespace lockstep {

@@ -2,8 +2,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "algorithms/lua/lua_lock.hpp"
 #include "algorithms/command/child/child_process.hpp"
+#include "algorithms/lua/lua_lock.hpp"
 #include "sim/kernel/lock_error.hpp"
 
 namespace lockstep::lua_lock {

@@ -32,6 +32,7 @@ struct CommandContext {
   std::function<bool()> is_interrupted = [] { return false; };
   /// A run as a PNG file. Only a program that has letters as pixels can do that: the viewer.
   std::function<std::string(const Scenario&, const Run&, picture::Occasion)> draw_png = nullptr;
+  std::vector<std::string> arguments{};  ///< of the program, for a command that another program carries out
 };
 
 }  // namespace lockstep

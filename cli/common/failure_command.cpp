@@ -5,10 +5,10 @@
 
 #include <algorithm>
 
-#include "lab/analysis/tested_cause/tested_cause.hpp"
-#include "lab/analysis/verdict.hpp"
 #include "cli/common/run_options.hpp"
 #include "cli/common/scenario_files.hpp"
+#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/verdict.hpp"
 #include "lab/report/output.hpp"
 #include "lab/report/progress.hpp"
 #include "lab/report/summary.hpp"

@@ -1,8 +1,8 @@
 // What `lockstep shrink` and `lockstep explain` share: their options, and the choice of one failure of one run.
 #pragma once
 
-#include "lab/analysis/failure.hpp"
 #include "cli/common/commands.hpp"
+#include "lab/analysis/failure.hpp"
 #include "lab/report/file_kind.hpp"
 #include "lab/scenario/variation.hpp"
 

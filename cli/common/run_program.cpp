@@ -82,7 +82,8 @@ int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> command
                                                     .commands = std::move(commands),
                                                     .export_run = export_run,
                                                     .is_interrupted = [] { return interrupt_requested != 0; },
-                                                    .draw_png = std::move(draw_png)});
+                                                    .draw_png = std::move(draw_png),
+                                                    .arguments = arguments});
   } catch (const std::exception& error) {
     std::cout.flush();
     std::cerr << "lockstep: internal error: " << error.what() << "\n";

@@ -1,8 +1,8 @@
 // Sweeps as tests: the exit status, the JUnit file, and the table of a folder of experiments.
 #pragma once
 
-#include "lab/analysis/test_verdict.hpp"
 #include "cli/common/sweep_output.hpp"
+#include "lab/analysis/test_verdict.hpp"
 
 namespace lockstep {
 

@@ -3,24 +3,23 @@
 #include <fmt/format.h>
 #include <sys/prctl.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <csignal>
 #include <cstdlib>
 
+#include "cli/common/commands.hpp"
+#include "cli/extras/real_options.hpp"
 #include "extras/application/postgres/installation.hpp"
 #include "extras/application/session.hpp"
-#include "lab/real_run/stored_run.hpp"
 #include "extras/confirm/stepped_redis.hpp"
-#include "lab/platform/files.hpp"
-#include "cli/common/commands.hpp"
-#include "lab/report/exports/markup.hpp"
-#include "lab/report/telling/page_html.hpp"
-#include "lab/scenario/batch.hpp"
-#include "lab/scenario/format/reader.hpp"
-#include "lab/scenario/variation.hpp"
 #include "extras/spawn/process_tree.hpp"
 #include "extras/spawn/shims.hpp"
+#include "lab/platform/files.hpp"
+#include "lab/real_run/stored_run.hpp"
+#include "lab/report/exports/markup.hpp"
+#include "lab/report/telling/page_html.hpp"
+#include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/variation.hpp"
 
 namespace lockstep {
 
@@ -49,33 +48,25 @@ int confirm_saved_failure(const std::string& path, const std::string& runner, co
 }
 
 Action add_application(CLI::App& app, const CommandContext& context) {
-  CLI::App* command = app.add_subcommand("application", application_summary);
-  command->footer("Examples:\n  pytest examples/python/application");
-  const Console& console = context.console;
-  const auto session = std::make_shared<application::Session>(application::Session{
-      "", "", default_jobs(), console.out, console.err, console.err_is_terminal, context.is_interrupted});
-  command->add_option("COMMAND", session->command, "Starts the test under an adapter")->type_name("")->required();
-  command->add_option("--replay", session->replay, "Run only this saved failure")->type_name("FILE");
-  command->add_option("--jobs", session->jobs, "Threads (default: one per core)")
-      ->type_name("N")
-      ->check(CLI::Range(1, 1024).description(""));
-  const CLI::Option* confirms = command->add_flag("--confirm")->description("Repeat a failure on a real redis-server");
-  return [session, confirms, context]() -> int {
+  return [arguments = declare_application(app), context]() -> int {
+    const Console& console = context.console;
+    application::Session session{arguments->command, arguments->replay,       arguments->jobs,       console.out,
+                                 console.err,        console.err_is_terminal, context.is_interrupted};
     prctl(PR_SET_PDEATHSIG, SIGTERM);  // if the test runner is killed
-    if (confirms->count() > 0)
-      session->start_redis = [context] { return confirm::start_stepped_redis(context.program_folder); };
+    if (arguments->confirms)
+      session.start_redis = [context] { return confirm::start_stepped_redis(context.program_folder); };
     if (const auto shim = find_shim(context.program_folder, "lockstep-sockets.so"))
-      session->command = fmt::format("LOCKSTEP_SOCKETS={}; {}", shell_word(shim->string()), session->command);
+      session.command = fmt::format("LOCKSTEP_SOCKETS={}; {}", shell_word(shim->string()), session.command);
     application::postgres::Installation postgres(context.program_folder, context.is_interrupted);
-    session->postgres = &postgres;
-    session->page_of = [](const std::string& file, const std::string& path) {
+    session.postgres = &postgres;
+    session.page_of = [](const std::string& file, const std::string& path) {
       real::StoredRun stored = real::run_of_saved_failure(Json::parse(file), path);
       if (!stored.run)
         return markup::html_head(path, "") + "<pre>" + markup::xml_escaped(stored.problem) + "</pre>" +
                markup::html_foot;
       return picture::page_html({std::move(stored.scenario), std::move(*stored.run)}, picture::Occasion::page);
     };
-    const std::vector<Json> results = application::run_session(*session);
+    const std::vector<Json> results = application::run_session(session);
     if (const char* path = std::getenv(result_variable); path != nullptr && !results.empty())
       platform::replace_file(path, compact_text(results.back()));  // in confirm's temporary folder
     const auto has = [&](const char* outcome) {

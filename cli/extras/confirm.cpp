@@ -2,41 +2,35 @@
 
 #include <fmt/format.h>
 
-#include <CLI/CLI.hpp>
 #include <csignal>
 #include <cstdlib>
 
-#include "algorithms/registry.hpp"
-#include "algorithms/user/user_locks.hpp"
-#include "extras/application/saved_failure.hpp"
-#include "sim/check/client_crash.hpp"
-#include "sim/check/words.hpp"
 #include "algorithms/command/child/child_process.hpp"
 #include "algorithms/command/child/lock_command.hpp"
+#include "algorithms/registry.hpp"
+#include "algorithms/user/user_locks.hpp"
+#include "cli/common/run_options.hpp"
+#include "cli/common/scenario_files.hpp"
+#include "cli/extras/application.hpp"
+#include "cli/extras/real_options.hpp"
+#include "extras/application/saved_failure.hpp"
 #include "extras/confirm/error.hpp"
 #include "extras/confirm/limits.hpp"
 #include "extras/confirm/real_verdict.hpp"
 #include "extras/confirm/recipes.hpp"
 #include "extras/confirm/report.hpp"
 #include "extras/confirm/widening.hpp"
-#include "cli/extras/application.hpp"
-#include "cli/common/run_options.hpp"
-#include "cli/common/scenario_files.hpp"
 #include "lab/report/output.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/scenario/program_name.hpp"
+#include "sim/check/client_crash.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::confirm {
 namespace {
 
 constexpr std::uint64_t repeat_max = 1000;
 constexpr std::array<const char*, 4> saved_files = {"scenario.json", "simulated.svg", "real.svg", "real.jsonl"};
-
-struct Arguments {
-  std::string path, repeat = "5", server, out;
-  std::shared_ptr<RunOptionTexts> run;
-  bool is_exact = false, details = false, wants_json = false;
-};
 
 /// One line on a terminal.
 class ProgressLine {
@@ -194,7 +188,7 @@ std::vector<std::string> simulate(Plan& plan, bool is_exact) {
   return widened.changes;
 }
 
-int confirm_plan(const Arguments& arguments, const Plan& plan, const std::vector<std::string>& changes,
+int confirm_plan(const ConfirmArguments& arguments, const Plan& plan, const std::vector<std::string>& changes,
                  std::size_t runs, const TemporaryFolder& folder, const CommandContext& context) {
   const Console& console = context.console;
   std::signal(SIGPIPE, SIG_IGN);  // a worker may exit at any time
@@ -223,7 +217,7 @@ int confirm_plan(const Arguments& arguments, const Plan& plan, const std::vector
   return confirmation.result == Result::differs ? expectation_failed : as_expected;
 }
 
-int confirm_command(const Arguments& arguments, const CommandContext& context) {
+int confirm_command(const ConfirmArguments& arguments, const CommandContext& context) {
   const Console& console = context.console;
   if (application::is_saved_failure(arguments.path)) {
     if (arguments.wants_json || !arguments.server.empty() || !arguments.out.empty())
@@ -278,27 +272,7 @@ int confirm_command(const Arguments& arguments, const CommandContext& context) {
 namespace lockstep {
 
 Action add_confirm(CLI::App& app, const CommandContext& context) {
-  CLI::App* command = app.add_subcommand("confirm", confirm_summary);
-  command->footer(
-      "Examples:\n"
-      "  lockstep confirm found.json --lock-command 'python3 my_lock.py'\n"
-      "  lockstep confirm found.json --lock-command adapters/workers/redisson --out confirmed\n\n"
-      "Exit status: 0 the real runs agree with the simulation, 1 they differ, 2 it could not be enacted.");
-  const auto arguments = std::make_shared<confirm::Arguments>();
-  command->add_option("SCENARIO", arguments->path, "A scenario file, or a name from the catalogue")
-      ->type_name("")
-      ->required();
-  command->add_option("--repeat", arguments->repeat, "Number of real runs (default: 5)")->type_name("N");
-  command
-      ->add_option("--server", arguments->server,
-                   "redis-server, etcd, postgres or ZooKeeper's folder (default: from PATH)")
-      ->type_name("PATH");
-  command->add_flag("--exact", arguments->is_exact, "Keep all times and lengths, however close to a threshold");
-  command->add_option("--out", arguments->out, "Save the scenario and both timelines in this folder")
-      ->type_name("FOLDER");
-  command->add_flag("--details", arguments->details, "Also each real run");
-  command->add_flag("--json", arguments->wants_json, "Print one JSON object");
-  arguments->run = add_run_options(*command);
+  const std::shared_ptr<ConfirmArguments> arguments = declare_confirm(app);
   return [arguments, context] { return confirm::confirm_command(*arguments, context); };
 }
 

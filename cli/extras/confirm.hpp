@@ -5,9 +5,6 @@
 
 namespace lockstep {
 
-inline constexpr const char* confirm_summary = "Run a scenario with the real library on real servers, and compare";
-
 Action add_confirm(CLI::App& app, const CommandContext& context);
-Action add_unbuilt_confirm(CLI::App& app, const CommandContext& context);
 
 }  // namespace lockstep

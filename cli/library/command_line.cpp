@@ -2,15 +2,15 @@
 // registered locks.
 #include <lockstep/lockstep.hpp>
 
-#include "lab/platform/system.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/run_program.hpp"
 #include "cli/common/scenario_files.hpp"
+#include "lab/platform/system.hpp"
 #include "lab/scenario/program_name.hpp"
 #include "lab/sweep/report/program_version.hpp"
 #ifdef LOCKSTEP_HAS_VIEWER
-#include "viz/headless/still_png.hpp"
 #include "cli/viewer/viz_main.hpp"
+#include "viz/headless/still_png.hpp"
 #endif
 
 namespace lockstep {

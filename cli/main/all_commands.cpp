@@ -10,7 +10,11 @@ Action add_run(CLI::App& app, const CommandContext& context) { return add_run_wi
 std::vector<AddCommand> all_commands() {
   return {add_view, add_run, add_explain, add_export, add_list,
           add_sweep, add_merge, add_compare, add_matrix, add_check_with_search, add_schema,
-          add_course, add_grade, add_choose, add_explore, add_shrink, add_generate};
+          add_course, add_grade,
+#ifdef LOCKSTEP_HAS_CHOOSE
+          add_choose,
+#endif
+          add_explore, add_shrink, add_generate};
 }
 
 }  // namespace lockstep

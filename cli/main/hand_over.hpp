@@ -3,15 +3,14 @@
 
 #include <cstdio>
 
-#include "lab/platform/system.hpp"
 #include "cli/common/exit_status.hpp"
+#include "lab/platform/system.hpp"
 
 namespace lockstep {
 
 /// Returns only if it fails, with the exit status.
-inline int hand_over(const char* script, const char* option, int argc, char** argv) {
-  std::vector<std::string> arguments = {script, option};
-  arguments.insert(arguments.end(), argv + 1, argv + argc);
+inline int hand_over(const char* script, std::vector<std::string> arguments) {
+  arguments.insert(arguments.begin(), script);
   std::fprintf(stderr, "lockstep: this command is not built, and %s cannot build it: %s\n", script,
                platform::replace_process(arguments).c_str());
   return bad_input;

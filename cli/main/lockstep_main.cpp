@@ -1,35 +1,46 @@
 // The program `lockstep`.
 #include <algorithm>
+#include <filesystem>
 
-#include "cli/extras/application.hpp"
-#include "cli/extras/confirm.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/run_program.hpp"
+#include "cli/extras/real_options.hpp"
 #include "cli/main/hand_over.hpp"
 #include "lab/scenario/program_name.hpp"
 
+namespace lockstep {
+namespace {
+
+#ifdef LOCKSTEP_HAS_REAL
+/// Returns only if that fails, with the exit status.
+int become_real_program(const CommandContext& context) {
+  std::vector<std::string> words = context.arguments;
+  const std::filesystem::path program = std::filesystem::path(context.program_folder) / "lockstep-real";
+  if (std::error_code error; !is_installed() && !std::filesystem::exists(program, error))
+    return hand_over(LOCKSTEP_SCRIPT, words);
+  words.insert(words.begin(), program.string());
+  return refuse(context.console, words.at(1), "cannot start " + program.string() + ": " + platform::replace_process(words));
+}
+
+template <auto declare>
+Action add_real_command(CLI::App& app, const CommandContext& context) {
+  return [arguments = declare(app), context] { return become_real_program(context); };
+}
+#endif
+
+}  // namespace
+}  // namespace lockstep
+
 int main(int argc, char** argv) {
-  std::vector<lockstep::AddCommand> commands = lockstep::all_commands();
-  const auto add_real_code = [&commands](lockstep::AddCommand confirm, lockstep::AddCommand application) {
-    commands.insert(std::find(commands.begin(), commands.end(), lockstep::add_shrink) + 1, confirm);
-    commands.push_back(application);
-  };
-#ifdef LOCKSTEP_WITH_CONFIRM
-  add_real_code(lockstep::add_confirm, lockstep::add_application);
-#else
-  const std::string command = argc > 1 ? argv[1] : "";
-  const bool needs_real_code = command == "confirm" || command == "application";
-#ifdef LOCKSTEP_BUILDS_CONFIRM
-  const bool wants_help = std::any_of(argv, argv + argc, [](std::string_view word) { return word == "--help" || word == "-h"; });
-  if (!wants_help && (needs_real_code || command == "generate"))  // it lists all options
-    return lockstep::hand_over(LOCKSTEP_SCRIPT, "--needs=real-code", argc, argv);
-  add_real_code(lockstep::add_unbuilt_confirm, lockstep::add_unbuilt_application);
-#else
-  static_cast<void>(add_real_code);
-  if (needs_real_code)
-    return lockstep::refuse(lockstep::standard_console(), command, "this command needs Linux. On Windows, use WSL");
+  using namespace lockstep;
+  std::vector<AddCommand> commands = all_commands();
+#ifdef LOCKSTEP_HAS_REAL
+  commands.insert(std::find(commands.begin(), commands.end(), add_shrink) + 1, add_real_command<declare_confirm>);
+  commands.push_back(add_real_command<declare_application>);
+#elif !defined(__linux__)
+  if (const std::string command = argc > 1 ? argv[1] : ""; command == "confirm" || command == "application")
+    return refuse(standard_console(), command, "this command needs Linux. On Windows, use WSL");
 #endif
-#endif
-  lockstep::set_program(lockstep::platform::program_path(), LOCKSTEP_SCRIPT);
-  return lockstep::run_program(argc, argv, std::move(commands), lockstep::export_run);
+  set_program(platform::program_path(), LOCKSTEP_SCRIPT);
+  return run_program(argc, argv, std::move(commands), export_run);
 }

@@ -12,5 +12,7 @@ int main(int argc, char** argv) {
   const AddCommand check = [](CLI::App& app, const CommandContext& context) { return add_check_with(app, context, nullptr, nullptr); };
   set_program(LOCKSTEP_SCRIPT, LOCKSTEP_SCRIPT);  // which has every command
   const int status = run_program(argc, argv, {run, check, add_list, add_schema}, nullptr);
-  return status == needs_sweeps ? hand_over(LOCKSTEP_SCRIPT, "--needs=sweeps", argc, argv) : status;
+  std::vector<std::string> arguments(argv, argv + argc);
+  arguments.front() = "--needs=sweeps";
+  return status == needs_sweeps ? hand_over(LOCKSTEP_SCRIPT, arguments) : status;
 }

@@ -19,7 +19,6 @@
 #include "lab/real_run/parting.hpp"
 #include "lab/real_run/run_file.hpp"
 #include "lab/scenario/format/lessons.hpp"
-#include "extras/choose/form/form_link.hpp"
 #include "lab/teach/course/course.hpp"
 #include "lab/scenario/link/link.hpp"
 #include "viz/headless/screenshot.hpp"
@@ -29,6 +28,10 @@
 #include "viz/panels/story_desk.hpp"
 #include "viz/shell/actions.hpp"
 #include "viz/shell/present_view.hpp"
+#include "viz/shell/advice_page.hpp"
+#ifdef LOCKSTEP_HAS_CHOOSE
+#include "extras/choose/viewer/choose_view.hpp"
+#endif
 #ifdef LOCKSTEP_HAS_WINDOW
 #include "viz/window/window.hpp"
 #endif
@@ -113,7 +116,7 @@ int run_viewer(Options& options, const char* called_as) {
     if (!parse_time(options.at)) return refuse("--at: expected a time such as 4.2s, found \"" + options.at + "\"");
     shot.at = options.at;
   }
-  const bool is_link = lockstep::has_link(shot.scenario) || lockstep::choose::has_form_link(shot.scenario);
+  const bool is_link = lockstep::has_link(shot.scenario) || is_advice_link(shot.scenario);
   if (!shot.scenario.empty() && !is_link && !std::filesystem::exists(shot.scenario, error)) {
     const lockstep::FoundFiles found =
         lockstep::find_scenarios({shot.scenario}, lockstep::folder_of_this_program(called_as));
@@ -178,6 +181,9 @@ int run_viewer(Options& options, const char* called_as) {
 }  // namespace
 
 int lockstep::viz::viewer_main(int argc, char** argv) {
+#ifdef LOCKSTEP_HAS_CHOOSE
+  register_advice(choose_provider());
+#endif
   if (argc > 1 && std::string(argv[1]) == "export") return run_export({argv + 1, argv + argc}, argv[0]);
   CLI::App app{"View a scenario's run as an interactive timeline"};
   app.formatter(std::make_shared<HelpFormatter>());
@@ -191,7 +197,7 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
           ->expected(0, 1)
           ->type_name("[FOLDER]");
   app.add_flag("--present", options.shot.presents, "The stage fills the window, and a click injects a fault");
-  app.add_flag("--choose", options.shot.shows_choose, "Begin with the form \"Which TTL do I need?\"");
+  if (has_advice()) app.add_flag("--choose", options.shot.shows_choose, "Begin with the form \"Which TTL do I need?\"");
   app.add_option("--screenshot", options.shot.out, "Save a screenshot and exit; needs no display")
       ->type_name("OUT.png");
   app.add_option("--size", options.size, "Image size in pixels at scale 1 (default 1600x1000)")

@@ -9,7 +9,7 @@ build=build/packages
 prefix=${1:-}
 
 name_missing_packages() {
-  packages=$(sed -n "s/^packages='\(.*\)'/\1/p" lockstep)
+  packages=$(sed -n "s/^packages='\(.*\)'/\1/p" cmake/entry/install.sh)
   missing=
   for package in $packages; do
     [ "$(dpkg-query -W -f='${db:Status-Status}' "$package" 2>/dev/null)" = installed ] || missing="$missing $package"

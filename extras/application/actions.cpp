@@ -1,7 +1,7 @@
 #include "extras/application/actions.hpp"
 
-#include "algorithms/user/lock_call.hpp"
 #include "algorithms/command/child/protocol.hpp"
+#include "algorithms/user/lock_call.hpp"
 #include "sim/kernel/lock_error.hpp"
 
 namespace lockstep::application {

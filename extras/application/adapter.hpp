@@ -10,8 +10,8 @@
 
 #include "algorithms/command/child/child_process.hpp"
 #include "algorithms/command/child/known_answers.hpp"
-#include "lab/input/json_text.hpp"
 #include "extras/spawn/local_socket.hpp"
+#include "lab/input/json_text.hpp"
 
 namespace lockstep::application {
 

@@ -5,9 +5,9 @@
 #include "extras/application/postgres/conflicts.hpp"
 #include "extras/application/races.hpp"
 #include "extras/application/step_relations.hpp"
+#include "lab/report/table.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/phrases.hpp"
-#include "lab/report/table.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::application {

@@ -8,9 +8,9 @@
 #include "extras/application/leases.hpp"
 #include "extras/application/narration.hpp"
 #include "extras/application/report.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/plain_numbers.hpp"
 #include "lab/report/table.hpp"
+#include "sim/kernel/phrases.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::application {

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
+#include "algorithms/command/child/protocol.hpp"
 #include "extras/application/actions.hpp"
 #include "extras/application/excerpts.hpp"
 #include "extras/application/narration.hpp"
-#include "algorithms/command/child/protocol.hpp"
 
 namespace lockstep::application {
 namespace {

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "extras/application/narration.hpp"
-#include "sim/kernel/lock_error.hpp"
 #include "lab/report/table.hpp"
+#include "sim/kernel/lock_error.hpp"
 
 namespace lockstep::application {
 namespace {

@@ -8,8 +8,8 @@
 #include "extras/application/excerpts.hpp"
 #include "extras/application/races.hpp"
 #include "lab/input/units.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/table.hpp"
+#include "sim/kernel/phrases.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::application {

@@ -10,8 +10,8 @@
 #include "extras/application/excerpts.hpp"
 #include "extras/application/step_choice.hpp"
 #include "extras/application/step_relations.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/table.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::application {
 namespace {

@@ -6,11 +6,11 @@
 #include <cmath>
 #include <utility>
 
+#include "algorithms/command/child/protocol.hpp"
 #include "extras/application/connections.hpp"
 #include "extras/application/idle_time.hpp"
 #include "extras/application/narration.hpp"
 #include "extras/application/recorders.hpp"
-#include "algorithms/command/child/protocol.hpp"
 #include "sim/kernel/assert.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/random.hpp"

@@ -7,8 +7,8 @@
 
 #include "extras/application/masking.hpp"
 #include "lab/input/units.hpp"
-#include "sim/kernel/lock_error.hpp"
 #include "lab/scenario/format/reader.hpp"
+#include "sim/kernel/lock_error.hpp"
 
 namespace lockstep::application {
 namespace {

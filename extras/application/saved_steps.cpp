@@ -5,9 +5,9 @@
 
 #include "extras/application/narration.hpp"
 #include "extras/application/saved_failure.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/console.hpp"
 #include "lab/report/table.hpp"
+#include "sim/kernel/phrases.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::application {

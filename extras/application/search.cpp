@@ -4,8 +4,8 @@
 #include <numeric>
 
 #include "extras/application/neighbours.hpp"
-#include "sim/kernel/random.hpp"
 #include "lab/scenario/batch.hpp"
+#include "sim/kernel/random.hpp"
 
 namespace lockstep::application {
 namespace {

@@ -14,11 +14,11 @@
 #include "extras/application/saved_failure.hpp"
 #include "extras/application/setup.hpp"
 #include "lab/input/input_log.hpp"
-#include "sim/kernel/lock_error.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/output.hpp"
 #include "lab/report/progress.hpp"
 #include "lab/scenario/variation.hpp"
+#include "sim/kernel/lock_error.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::application {
 namespace {

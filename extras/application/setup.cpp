@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "sim/kernel/lock_error.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/progress.hpp"
 #include "lab/scenario/variation.hpp"
+#include "sim/kernel/lock_error.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::application {
 namespace {

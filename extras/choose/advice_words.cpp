@@ -13,9 +13,9 @@
 #include "extras/choose/sample_tail.hpp"
 #include "extras/choose/timetable.hpp"
 #include "lab/input/units.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/plain_numbers.hpp"
 #include "lab/sweep/engine/answer.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::choose {
 namespace {

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 
-#include "sim/check/jobs.hpp"
 #include "extras/choose/quantities.hpp"
 #include "extras/choose/trial_scenario.hpp"
 #include "lab/scenario/run.hpp"
+#include "sim/check/jobs.hpp"
 
 namespace lockstep::choose {
 namespace {

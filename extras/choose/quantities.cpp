@@ -6,8 +6,8 @@
 #include <array>
 #include <cmath>
 
-#include "sim/check/words.hpp"
 #include "lab/report/plain_numbers.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::choose {
 

@@ -4,13 +4,13 @@
 #include <cmath>
 #include <map>
 
-#include "sim/check/conclusion.hpp"
 #include "extras/choose/out_of_phase.hpp"
 #include "extras/choose/quantities.hpp"
 #include "extras/choose/timetable.hpp"
-#include "sim/kernel/math.hpp"
 #include "lab/scenario/run.hpp"
 #include "lab/sweep/engine/seeds.hpp"
+#include "sim/check/conclusion.hpp"
+#include "sim/kernel/math.hpp"
 
 namespace lockstep::choose {
 namespace {

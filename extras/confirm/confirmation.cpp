@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/check/words.hpp"
 #include "extras/confirm/error.hpp"
 #include "extras/confirm/program_events.hpp"
 #include "extras/confirm/real_verdict.hpp"
 #include "lab/real_run/parting.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::confirm {
 namespace {

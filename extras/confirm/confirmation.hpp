@@ -1,8 +1,8 @@
 // Real runs of a scenario, and whether they agree with its simulation.
 #pragma once
 
-#include "lab/analysis/contract/obligation.hpp"
 #include "extras/confirm/real_run.hpp"
+#include "lab/analysis/contract/obligation.hpp"
 
 namespace lockstep::confirm {
 

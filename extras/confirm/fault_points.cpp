@@ -6,9 +6,9 @@
 #include <set>
 #include <tuple>
 
-#include "sim/check/words.hpp"
 #include "extras/confirm/program_events.hpp"
 #include "lab/scenario/triggers.hpp"
+#include "sim/check/words.hpp"
 #include "sim/trace/wire_operations.hpp"
 
 namespace lockstep::confirm {

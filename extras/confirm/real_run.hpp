@@ -9,10 +9,10 @@
 #include <functional>
 #include <iosfwd>
 
-#include "lab/analysis/contract/contract.hpp"
-#include "lab/analysis/failure.hpp"
 #include "extras/confirm/fault_points.hpp"
 #include "extras/spawn/process_tree.hpp"
+#include "lab/analysis/contract/contract.hpp"
+#include "lab/analysis/failure.hpp"
 
 namespace lockstep::confirm {
 

@@ -4,8 +4,8 @@
 #include <array>
 #include <string_view>
 
-#include "lab/scenario/format/scenario.hpp"
 #include "extras/spawn/process_tree.hpp"
+#include "lab/scenario/format/scenario.hpp"
 
 namespace lockstep::confirm {
 

@@ -7,16 +7,16 @@
 
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
-#include "lab/analysis/failure.hpp"
-#include "lab/analysis/progress.hpp"
-#include "sim/check/words.hpp"
 #include "extras/confirm/program_events.hpp"
 #include "extras/confirm/real_verdict.hpp"
 #include "extras/confirm/recipes.hpp"
+#include "lab/analysis/failure.hpp"
+#include "lab/analysis/progress.hpp"
 #include "lab/input/json_text.hpp"
 #include "lab/report/report.hpp"
 #include "lab/report/text_page.hpp"
 #include "lab/scenario/format/user_lock.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::confirm {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <string_view>
 
-#include "sim/kernel/time.hpp"
 #include "extras/spawn/process_tree.hpp"
+#include "sim/kernel/time.hpp"
 
 namespace lockstep::confirm {
 

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <functional>
 
-#include "lab/analysis/failure.hpp"
-#include "sim/check/words.hpp"
 #include "extras/confirm/program_events.hpp"
+#include "lab/analysis/failure.hpp"
 #include "lab/input/units.hpp"
 #include "lab/search/shrink/edits.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::confirm {
 namespace {

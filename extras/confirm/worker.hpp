@@ -11,8 +11,8 @@
 
 #include "extras/confirm/lock_names.hpp"
 #include "extras/confirm/worker_line.hpp"
-#include "sim/lock/options.hpp"
 #include "extras/spawn/process_tree.hpp"
+#include "sim/lock/options.hpp"
 
 namespace lockstep::confirm {
 

@@ -15,10 +15,10 @@
 #include <vector>
 
 #include "lab/analysis/verdict.hpp"
-#include "sim/lock/lock.hpp"
-#include "sim/lock/options.hpp"
 #include "lab/report/interval.hpp"
 #include "lab/scenario/run.hpp"
+#include "sim/lock/lock.hpp"
+#include "sim/lock/options.hpp"
 #include "sim/services/redis/requests.hpp"
 
 // The CMake package defines it.

@@ -13,8 +13,6 @@
 #include "lab/analysis/programs.hpp"
 #include "lab/analysis/progress.hpp"
 #include "lab/analysis/unused_parts.hpp"
-#include "sim/check/conclusion.hpp"
-#include "sim/check/words.hpp"
 #include "lab/input/json_text.hpp"
 #include "lab/input/units.hpp"
 #include "lab/scenario/format/choice_streams.hpp"
@@ -22,6 +20,8 @@
 #include "lab/scenario/format/warnings.hpp"
 #include "lab/scenario/format/workload.hpp"
 #include "lab/scenario/unused_choices.hpp"
+#include "sim/check/conclusion.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::analysis {
 namespace {

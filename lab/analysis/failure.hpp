@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "lab/analysis/cause/cause.hpp"
-#include "sim/check/conclusion.hpp"
 #include "lab/scenario/run.hpp"
+#include "sim/check/conclusion.hpp"
 
 namespace lockstep {
 

@@ -7,10 +7,10 @@
 
 #include "lab/analysis/caveats.hpp"
 #include "lab/analysis/programs.hpp"
-#include "sim/check/words.hpp"
 #include "lab/input/limits.hpp"
 #include "lab/scenario/format/number_bound.hpp"
 #include "lab/scenario/format/workload.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::analysis {
 

@@ -7,11 +7,11 @@
 #include <set>
 
 #include "lab/analysis/programs.hpp"
-#include "sim/check/progress.hpp"
-#include "sim/check/words.hpp"
 #include "lab/input/units.hpp"
 #include "lab/scenario/format/step_search.hpp"
 #include "lab/scenario/format/workload.hpp"
+#include "sim/check/progress.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::analysis {
 namespace {

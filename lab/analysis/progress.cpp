@@ -8,10 +8,10 @@
 
 #include "algorithms/registry.hpp"
 #include "lab/analysis/programs.hpp"
-#include "sim/check/progress.hpp"
-#include "sim/check/words.hpp"
 #include "lab/scenario/format/vocabulary.hpp"
 #include "lab/scenario/format/workload.hpp"
+#include "sim/check/progress.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::analysis {
 namespace {

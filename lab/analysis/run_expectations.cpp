@@ -6,10 +6,10 @@
 
 #include "lab/analysis/longer_run.hpp"
 #include "lab/analysis/programs.hpp"
-#include "sim/check/conclusion.hpp"
 #include "lab/input/limits.hpp"
 #include "lab/input/units.hpp"
 #include "lab/scenario/format/workload.hpp"
+#include "sim/check/conclusion.hpp"
 
 namespace lockstep::analysis {
 namespace {

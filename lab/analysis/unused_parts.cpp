@@ -7,9 +7,9 @@
 
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/scenario/format/step_search.hpp"
 #include "lab/scenario/format/warnings.hpp"
+#include "sim/kernel/phrases.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/trace/store_operations.hpp"
 

@@ -10,10 +10,10 @@
 #include "lab/analysis/caveats.hpp"
 #include "lab/analysis/programs.hpp"
 #include "lab/analysis/progress.hpp"
-#include "sim/check/conclusion.hpp"
-#include "sim/check/words.hpp"
 #include "lab/scenario/cost/costs.hpp"
 #include "lab/scenario/format/vocabulary.hpp"
+#include "sim/check/conclusion.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::analysis {
 namespace {

@@ -8,13 +8,3 @@ target_include_directories(lockstep_lockstep PUBLIC
 target_compile_definitions(lockstep_lockstep INTERFACE
   $<BUILD_INTERFACE:LOCKSTEP_CATALOGUE_FOLDER="${PROJECT_SOURCE_DIR}/scenarios">
   $<INSTALL_INTERFACE:LOCKSTEP_CATALOGUE_FOLDER="$<INSTALL_PREFIX>/${CMAKE_INSTALL_DATADIR}/lockstep/scenarios">)
-
-if(LOCKSTEP_LIBRARY_ONLY)
-  return()
-endif()
-lockstep_library(cli OPTIMISE -Og PARTS cli LINKS lockstep_lockstep lockstep_other_commands)
-lockstep_publish(cli)
-if(LOCKSTEP_HAS_IMGUI)
-  target_link_libraries(lockstep_cli PRIVATE lockstep_viewer)
-  target_compile_definitions(lockstep_cli PRIVATE LOCKSTEP_HAS_VIEWER)
-endif()

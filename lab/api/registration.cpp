@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
+#include "algorithms/command/child/lock_command.hpp"
 #include "algorithms/redis/common.hpp"
 #include "algorithms/registry.hpp"
 #include "lab/api/source.hpp"
+#include "lab/scenario/format/vocabulary.hpp"
 #include "sim/check/client_crash.hpp"
 #include "sim/check/user_checks.hpp"
-#include "algorithms/command/child/lock_command.hpp"
-#include "lab/scenario/format/vocabulary.hpp"
 #include "sim/services/list/services.hpp"
 
 namespace lockstep {

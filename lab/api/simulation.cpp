@@ -7,10 +7,9 @@
 #include <iostream>
 
 #include "algorithms/registry.hpp"
-#include "lab/api/source.hpp"
 #include "lab/analysis/caveats.hpp"
 #include "lab/analysis/progress.hpp"
-#include "sim/kernel/defect.hpp"
+#include "lab/api/source.hpp"
 #include "lab/report/changed_run.hpp"
 #include "lab/report/report.hpp"
 #include "lab/scenario/batch.hpp"
@@ -20,6 +19,7 @@
 #include "lab/scenario/format/write.hpp"
 #include "lab/sweep/engine/experiment.hpp"
 #include "lab/sweep/experiment/whole_file.hpp"
+#include "sim/kernel/defect.hpp"
 
 namespace lockstep {
 namespace {

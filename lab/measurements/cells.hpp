@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/kernel/time.hpp"
 #include "lab/measurements/measurements.hpp"
+#include "sim/kernel/time.hpp"
 
 namespace lockstep::measuring {
 

@@ -7,8 +7,8 @@
 #include "lab/input/limits.hpp"
 #include "lab/input/scanning.hpp"
 #include "lab/input/units.hpp"
-#include "sim/kernel/ascii.hpp"
 #include "lab/measurements/prometheus_metric.hpp"
+#include "sim/kernel/ascii.hpp"
 
 namespace lockstep::measuring {
 namespace {

@@ -8,11 +8,11 @@
 
 #include "lab/input/scanning.hpp"
 #include "lab/input/suggestion.hpp"
-#include "sim/kernel/ascii.hpp"
 #include "lab/measurements/cells.hpp"
 #include "lab/measurements/csv_rows.hpp"
 #include "lab/measurements/formats.hpp"
 #include "lab/measurements/moments.hpp"
+#include "sim/kernel/ascii.hpp"
 
 namespace lockstep::measuring {
 namespace {

@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include "lab/input/scanning.hpp"
-#include "sim/kernel/ascii.hpp"
 #include "lab/measurements/formats.hpp"
+#include "sim/kernel/ascii.hpp"
 
 namespace lockstep::measuring {
 namespace {

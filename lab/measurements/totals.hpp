@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/kernel/time.hpp"
 #include "lab/measurements/csv_rows.hpp"
+#include "sim/kernel/time.hpp"
 
 namespace lockstep::measuring {
 

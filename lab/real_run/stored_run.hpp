@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "lab/real_run/run_file.hpp"
 #include "lab/input/json_text.hpp"
+#include "lab/real_run/run_file.hpp"
 
 namespace lockstep::real {
 

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <map>
 
+#include "lab/input/json_text.hpp"
 #include "lab/real_run/fact_rules.hpp"
 #include "lab/real_run/stored_run.hpp"
-#include "lab/input/json_text.hpp"
 #include "lab/scenario/format/catalogue.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "sim/trace/application_facts.hpp"

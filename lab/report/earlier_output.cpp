@@ -8,9 +8,9 @@
 #include <sstream>
 
 #include "lab/input/problem.hpp"
-#include "sim/kernel/random.hpp"
 #include "lab/platform/files.hpp"
 #include "lab/platform/system.hpp"
+#include "sim/kernel/random.hpp"
 
 namespace lockstep {
 namespace {

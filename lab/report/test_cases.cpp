@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/caveat_lines.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep {
 

@@ -9,9 +9,9 @@
 #include <set>
 
 #include "lab/analysis/cause/cause.hpp"
+#include "lab/report/table.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/check/words.hpp"
-#include "lab/report/table.hpp"
 
 namespace lockstep {
 namespace {

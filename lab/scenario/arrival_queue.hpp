@@ -8,9 +8,9 @@
 #include <deque>
 #include <vector>
 
+#include "lab/scenario/format/scenario.hpp"
 #include "sim/kernel/simulator.hpp"
 #include "sim/model/world.hpp"
-#include "lab/scenario/format/scenario.hpp"
 
 namespace lockstep {
 

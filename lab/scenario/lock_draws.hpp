@@ -7,8 +7,8 @@
 #include <unordered_map>
 #include <vector>
 
-#include "sim/kernel/choices.hpp"
 #include "lab/scenario/format/scenario.hpp"
+#include "sim/kernel/choices.hpp"
 
 namespace lockstep {
 

@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/lock/renewal.hpp"
 #include "lab/scenario/program.hpp"
+#include "sim/lock/renewal.hpp"
 
 namespace lockstep {
 

@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 
 #include "lab/analysis/tested_cause/tested_cause.hpp"
-#include "sim/check/words.hpp"
 #include "lab/report/cause_json.hpp"
+#include "sim/check/words.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/analysis/faulty_scenarios.hpp"
 #include "tests/support/quick.hpp"

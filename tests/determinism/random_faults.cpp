@@ -19,12 +19,12 @@
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "lab/input/units.hpp"
-#include "sim/kernel/assert.hpp"
-#include "sim/kernel/defect.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/user_lock.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/search/explore/random_schedule.hpp"
+#include "sim/kernel/assert.hpp"
+#include "sim/kernel/defect.hpp"
 #include "sim/services/list/services.hpp"
 
 #ifdef LOCKSTEP_ADDRESS_SANITIZER

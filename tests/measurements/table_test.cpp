@@ -1,6 +1,6 @@
-#include "sim/kernel/random.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/warnings.hpp"
+#include "sim/kernel/random.hpp"
 #include "tests/measurements/support.hpp"
 
 namespace lockstep::testing {

@@ -4,9 +4,9 @@
 rm -rf tree tools calls installed catch2 pytest environment
 unset LOCKSTEP_QUICK CONDA_PREFIX
 export STATE="$PWD"
-mkdir -p tree/sim tree/cmake tools
+mkdir -p tree/sim tree/extras tree/cmake tools
 cp "$source_folder/lockstep" tree/lockstep
-cp "$source_folder/cmake/bookworm-backports.awk" tree/cmake/
+cp -R "$source_folder/cmake/bookworm-backports.awk" "$source_folder/cmake/entry" tree/cmake/
 touch tree/CMakeLists.txt tree/CMakePresets.json tree/sim/one.cpp
 
 # tool NAME: a command that notes its arguments in ./calls and then does what standard input says.
@@ -15,7 +15,7 @@ tool() {
   chmod +x "tools/$1"
 }
 # What the script may use as it is.
-for name in sh chmod dirname readlink id env find head sed grep tail tee mkdir mv ln rm cat awk touch nproc flock; do
+for name in sh chmod dirname readlink id env find head sed grep tail tee mkdir mv ln rm cat awk touch nproc flock uname; do
   path=$(command -v "$name") && ln -s "$path" "tools/$name"
 done
 entry() { PATH="$PWD/tools" /bin/sh tree/lockstep "$@"; }
@@ -81,7 +81,7 @@ status 5 entry run "two words" --seed 7
 says out "lockstep-plain: run two words --seed 7"
 says err "missing packages: libfmt-dev"
 called "apt-get -q install -y --no-install-recommends libfmt-dev"
-called "cmake --preset quick -DLOCKSTEP_REAL_CODE=OFF -DLOCKSTEP_TESTS=OFF"
+called "cmake --preset quick -DLOCKSTEP_TESTS=OFF"
 called "--target lockstep-plain"
 [ ! -e pytest ] || fail "only the tests need pytest"
 [ "$(readlink tree/build/bin)" = quick/bin ] || fail "build/bin does not lead to quick/bin"
@@ -115,9 +115,11 @@ says out "lockstep: view one.json"
 called "-DLOCKSTEP_GUI=ON"
 status 5 entry export one.json --out slide.png
 is_empty err
-status 5 entry --needs=real-code confirm one.json
+forget
+status 5 entry confirm one.json
 says out "lockstep: confirm one.json"
-called "-DLOCKSTEP_REAL_CODE=ON"
+called "--target lockstep lockstep-real"
+not_called "cmake --preset"
 [ ! -e tree/build/release ] || fail "something was compiled a second time"
 
 # Once asked for, the optimised build stays in use.
@@ -210,7 +212,7 @@ status 0 entry test -R redlock
 called "apt-get -q install -y --no-install-recommends python3-pytest"
 says err "Catch2 3"
 called "apt-get -q install -y --no-install-recommends libcatch2-dev"
-called "cmake --preset quick -DLOCKSTEP_REAL_CODE=OFF -DLOCKSTEP_TESTS=ON -DLOCKSTEP_GUI=ON"
+called "cmake --preset quick -DLOCKSTEP_TESTS=ON -DLOCKSTEP_GUI=ON"
 says err xdotool
 called "ctest --test-dir"
 called "--target quick-tests lockstep"

@@ -6,7 +6,7 @@ command -v git >/dev/null && command -v ninja >/dev/null || exit 77
 rm -rf origin project built
 mkdir origin project
 
-for part in CMakeLists.txt cmake include api sim algorithms viz; do cp -R "$source_folder/$part" origin/; done
+for part in CMakeLists.txt cmake include sim algorithms lab viz extras cli; do cp -R "$source_folder/$part" origin/; done
 step git -C origin init
 step git -C origin add .
 step git -C origin -c user.name=test -c user.email=test@example.invalid -c commit.gpgsign=false commit -m sources
@@ -42,7 +42,7 @@ if grep -i -e libzip -e imgui_ built/CMakeCache.txt; then fail "the library look
 step ninja -C built
 cat built/_deps/lockstep-build/*/CMakeFiles/*/Unity/*.cxx >sources
 says sources lab/search/explore/
-if grep -E 'src/(viz|sim/(program|choose|application|teach/course|report/stage))/' sources; then fail "more than the library was built"; fi
+if grep -E 'src/(viz|extras|cli|lab/(teach/course|report/stage))/' sources; then fail "more than the library was built"; fi
 status 0 built/lock-test
 says out "All tests passed"
 step "$LOCKSTEP_CMAKE" --install built --prefix prefix

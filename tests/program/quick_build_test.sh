@@ -3,7 +3,7 @@
 case "${CXXFLAGS:-}" in *sanitize*) exit 77 ;; esac # it does not use this build
 rm -rf clone compiled
 mkdir clone
-for part in lockstep CMakeLists.txt CMakePresets.json cmake include api sim algorithms viz tests examples scenarios experiments; do
+for part in lockstep CMakeLists.txt CMakePresets.json cmake include sim algorithms lab viz extras cli tests examples scenarios experiments; do
   cp -R "$source_folder/$part" clone/
 done
 # builds ARGUMENT...: runs the clone's script. ./units lists what that compiled last.

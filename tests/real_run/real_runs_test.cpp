@@ -6,10 +6,10 @@
 #include <filesystem>
 #include <fstream>
 
+#include "cli/common/export_run.hpp"
 #include "lab/analysis/verdict.hpp"
 #include "lab/real_run/parting.hpp"
 #include "lab/real_run/run_file.hpp"
-#include "cli/common/export_run.hpp"
 #include "lab/report/picture/recording.hpp"
 #include "lab/scenario/format/catalogue.hpp"
 #include "lab/scenario/format/reader.hpp"

@@ -22,7 +22,7 @@ TEST_CASE("a source that uses fmt::join includes its header", "[tidy]") {
   CHECK_FALSE(lacks_fmt_ranges("#include <fmt/ranges.h>\nauto all = fmt::join(names, separator);\n"));
 
   const std::filesystem::path root = LOCKSTEP_SOURCE_DIR;
-  for (const char* folder : {"sim", "algorithms", "viz", "api", "include", "tests", "examples/cpp"})
+  for (const char* folder : {"sim", "algorithms", "lab", "viz", "extras", "cli", "include", "tests", "examples/cpp"})
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder)) {
       const std::string file = entry.path().lexically_relative(root).generic_string();
       if (!file.ends_with(".cpp") && !file.ends_with(".hpp")) continue;

@@ -39,18 +39,15 @@ std::string cycles_in(FolderGraph graph) {
 TEST_CASE("no two folders depend on each other", "[tidy]") {
   const std::filesystem::path root = LOCKSTEP_SOURCE_DIR;
   FolderGraph graph;
-  for (const char* top : {"sim", "algorithms", "viz"})
+  for (const char* top : {"sim", "algorithms", "lab", "viz", "extras", "cli"}) {
+    if (!exists(root / top)) continue;
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root / top)) {
       if (!entry.path().string().ends_with("pp")) continue;
-      // The locks are a layer of sim/ that keeps its released path.
-      const auto placed = [](const std::string& path) {
-        return path.starts_with("algorithms/") ? "sim/" + path : path;
-      };
       std::ifstream input(entry.path());
       for (std::string line; std::getline(input, line);)
-        if (line.starts_with("#include \""))
-          add_include(graph, placed(entry.path().lexically_relative(root).string()), placed(line.substr(10)));
+        if (line.starts_with("#include \"")) add_include(graph, entry.path().lexically_relative(root), line.substr(10));
     }
+  }
   CHECK(graph.at("lab/search").contains("lab/scenario"));
   INFO(cycles_in(graph));
   CHECK(cycles_in(graph).empty());

@@ -22,6 +22,7 @@ inline const std::vector<std::string_view> user_lock_includes = {
     "sim/kernel/time.hpp", "sim/trace/fact.hpp", "sim/trace/payload.hpp", "sim/trace/trace.hpp"};
 inline constexpr std::string_view user_lock_rule = "a user's lock sees the Client view, payloads, and what runs its code";
 
+inline constexpr std::string_view layer_rule = "a layer uses only earlier ones: sim, algorithms, lab, viz, extras, cli";
 inline constexpr std::string_view study_rule = "a study knows no command line, and knows services by their list alone";
 inline std::vector<std::string_view> above_reports(std::vector<std::string_view> own) {
   own.insert(own.end(), {"lab/platform/", "lab/report/", "lab/analysis/", "lab/scenario/", "lab/measurements/", "lab/input/", "algorithms/",
@@ -54,7 +55,7 @@ inline const std::vector<Layer>& layers() {
        {"sim/services/raft/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "Raft does not know what its commands mean"},
       {"sim/lua/", {"sim/lua/", "sim/kernel/assert.hpp"}, "a Lua state does not know what its scripts are for"},
-      {"lab/platform/", {"lab/platform/", "algorithms/command/child/child_process.hpp", "sim/kernel/"},
+      {"lab/platform/", {"lab/platform/", "sim/kernel/"},
        "the operating system knows nothing of simulations"},
       {"algorithms/command/child/", {"algorithms/command/child/", "sim/check/client_crash.hpp", "sim/trace/", "sim/kernel/"},
        "a child process does not know the simulated world"},
@@ -131,10 +132,18 @@ inline const std::vector<Layer>& layers() {
       {"lab/search/", above_reports({"lab/search/", "lab/sweep/engine/"}), study_rule},
       {"extras/choose/", above_reports({"extras/choose/", "lab/search/", "lab/sweep/engine/"}), study_rule},
       {"lab/teach/", above_reports({"lab/teach/", "lab/search/"}), study_rule},
-      {"sim/", {"sim/", "algorithms/"}, "everything runs without a window"},
+      {"sim/", {"sim/"}, layer_rule},
+      {"lab/", {"sim/", "algorithms/", "lab/"}, layer_rule},
+      {"extras/", {"sim/", "algorithms/", "lab/", "extras/"}, "only the page and the exports of choose know the viewer"},
+      {"extras/choose/viewer/", {"sim/", "lab/", "viz/", "extras/choose/"}, layer_rule},
+      {"extras/choose/web/", {"sim/", "lab/", "viz/web/", "extras/choose/"}, layer_rule},
+      {"cli/", {"sim/", "algorithms/", "lab/", "cli/"}, "only cli/extras and cli/viewer know more, so that the rest builds without"},
+      {"cli/extras/", {"sim/", "algorithms/", "lab/", "extras/", "cli/"}, layer_rule},
+      {"cli/viewer/", {"sim/", "algorithms/", "lab/", "viz/", "extras/choose/viewer/", "cli/"}, layer_rule},
+      {"cli/library/", {"lab/", "viz/", "cli/"}, layer_rule},
       {"viz/",
-       {"viz/", "lab/platform/", "lab/scenario/", "lab/analysis/", "lab/report/", "lab/sweep/", "lab/search/", "extras/choose/", "lab/teach/",
-        "lab/real_run/", "lab/input/", "lab/measurements/", "cli/", "algorithms/registry.hpp", "sim/lock/page.hpp",
+       {"viz/", "lab/platform/", "lab/scenario/", "lab/analysis/", "lab/report/", "lab/sweep/", "lab/search/", "lab/teach/",
+        "lab/real_run/", "lab/input/", "lab/measurements/", "algorithms/registry.hpp", "sim/lock/page.hpp",
         "algorithms/user/user_locks.hpp",
         "algorithms/command/child/lock_command.hpp", "sim/services/list/", "sim/check/", "sim/trace/", "sim/kernel/"},
        "drawing replays a trace; it does not simulate"},
@@ -152,7 +161,9 @@ struct Forbidden {
 
 inline const std::vector<std::string_view> core = {
     "sim/kernel/", "sim/trace/", "sim/model/", "sim/service/", "sim/lock/", "sim/services/", "sim/check/", "algorithms/"};
-inline const std::vector<std::string_view> everywhere = {"sim/", "algorithms/", "viz/"};
+inline const std::vector<std::string_view> everywhere = {"sim/", "algorithms/", "lab/", "viz/", "extras/", "cli/"};
+/// It runs a user's program in real time, so the rules for the world do not hold in it.
+inline constexpr std::string_view outside_core = "algorithms/command/child/";
 
 inline const std::vector<Forbidden>& forbidden_names() {
   static const std::vector<Forbidden> list = {

@@ -19,6 +19,10 @@ bool in_any(std::string_view file, const std::vector<std::string_view>& folders)
                      [file](std::string_view f) { return file.substr(0, f.size()) == f; });
 }
 
+bool applies(const Forbidden& rule, std::string_view file) {
+  return in_any(file, rule.folders) && file != rule.except && (rule.folders == everywhere || !file.starts_with(outside_core));
+}
+
 std::string complaint(std::string_view file, std::size_t line, const std::string& what, std::string_view instead) {
   return std::string(file) + ":" + std::to_string(line) + ": " + what + "; instead: " + std::string(instead);
 }
@@ -47,7 +51,7 @@ std::vector<std::string> complaints(std::string_view file, std::string_view text
   for (std::size_t i = 0; i < raw.size(); ++i) {
     const std::string header = included_by(raw[i]);
     for (const Forbidden& rule : forbidden_headers())
-      if (header == rule.name && in_any(file, rule.folders) && file != rule.except)
+      if (header == rule.name && applies(rule, file))
         found.push_back(complaint(file, i + 1, "includes " + header, rule.instead));
     if (layer != nullptr && header.size() > 2 && header.front() == '"') {
       const std::string path = header.substr(1, header.size() - 2);
@@ -58,7 +62,7 @@ std::vector<std::string> complaints(std::string_view file, std::string_view text
     }
     if (!header.empty()) continue;
     for (const Forbidden& rule : forbidden_names())
-      if (in_any(file, rule.folders) && uses(code[i], rule.name) && file != rule.except)
+      if (applies(rule, file) && uses(code[i], rule.name))
         found.push_back(complaint(file, i + 1, "uses " + std::string(rule.name), rule.instead));
   }
   return found;
@@ -84,7 +88,7 @@ TEST_CASE("the sources keep the house rules", "[tidy]") {
   const fs::path root = LOCKSTEP_SOURCE_DIR;
   std::size_t files = 0;
   std::string all;
-  for (const char* folder : {"sim", "algorithms", "scenarios", "viz"})
+  for (const char* folder : {"sim", "algorithms", "lab", "viz", "extras", "cli"})
     for (const fs::path& path : sources_under(root / folder)) {
       ++files;
       for (const std::string& each : complaints(fs::relative(path, root).generic_string(), read(path)))
@@ -97,7 +101,7 @@ TEST_CASE("the sources keep the house rules", "[tidy]") {
 
 TEST_CASE("every header can be included twice, and starts with a word about itself", "[tidy]") {
   const fs::path root = LOCKSTEP_SOURCE_DIR;
-  for (const char* folder : {"sim", "algorithms", "scenarios", "viz"})
+  for (const char* folder : {"sim", "algorithms", "lab", "viz", "extras", "cli"})
     for (const fs::path& path : sources_under(root / folder)) {
       if (path.extension() != ".hpp") continue;
       const std::string text = read(path);
@@ -105,6 +109,18 @@ TEST_CASE("every header can be included twice, and starts with a word about itse
       CHECK(text.find("#pragma once") != std::string::npos);
       CHECK(text.substr(0, 3) == "// ");
     }
+}
+
+TEST_CASE("no layer may include a later one", "[tidy]") {
+  const std::vector<std::string_view> order = {"sim/", "algorithms/", "lab/", "viz/", "extras/", "cli/"};
+  for (auto own = order.begin(); own != order.end(); ++own) {
+    CHECK(layer_of(std::string(*own) + "new/file.cpp") != nullptr);
+    for (const Layer& layer : layers())
+      for (const std::string_view allowed : layer.may_include) {
+        CAPTURE(layer.folder, allowed);
+        CHECK_FALSE((layer.folder.starts_with(*own) && in_any(allowed, {own + 1, order.end()})));
+      }
+  }
 }
 
 // The rules themselves say no -----------------------------------------------------------------------------

@@ -6,8 +6,8 @@
 #include <fstream>
 #include <sstream>
 
-#include "sim/kernel/random.hpp"
 #include "lab/platform/files.hpp"
+#include "sim/kernel/random.hpp"
 
 namespace lockstep::viz {
 namespace {

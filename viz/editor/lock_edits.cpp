@@ -12,8 +12,8 @@
 #include "lab/scenario/format/fault_names.hpp"
 #include "lab/scenario/format/user_lock.hpp"
 #include "lab/scenario/format/write_parts.hpp"
-#include "sim/services/list/services.hpp"
 #include "lab/teach/grade/lock_change.hpp"
+#include "sim/services/list/services.hpp"
 #include "viz/editor/process_edits.hpp"
 
 namespace lockstep::viz {

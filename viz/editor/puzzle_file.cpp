@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "sim/check/conclusion.hpp"
-#include "sim/kernel/lock_error.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/teach/schedule/moves.hpp"
+#include "sim/check/conclusion.hpp"
+#include "sim/kernel/lock_error.hpp"
 #include "viz/editor/experiment/file_form.hpp"
 
 namespace lockstep::viz {

@@ -9,11 +9,11 @@
 #include "lab/analysis/caveats.hpp"
 #include "lab/analysis/expectations.hpp"
 #include "lab/analysis/number_bounds.hpp"
-#include "sim/kernel/lock_error.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/sweep/engine/decision.hpp"
 #include "lab/sweep/engine/seeds.hpp"
+#include "sim/kernel/lock_error.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -11,8 +11,8 @@
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/saved_forms.hpp"
-#include "viz/rerun/edits.hpp"
 #include "viz/panels/lab_panels.hpp"
+#include "viz/rerun/edits.hpp"
 #include "viz/shell/palette.hpp"
 
 namespace lockstep::viz {

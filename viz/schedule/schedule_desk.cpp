@@ -3,11 +3,11 @@
 #include <fmt/ranges.h>
 
 #include "lab/analysis/index/wording.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/teach/grade/allowed_faults.hpp"
 #include "lab/teach/schedule/same_moves.hpp"
+#include "sim/kernel/phrases.hpp"
 #include "viz/panels/lab_panels.hpp"
 
 namespace lockstep::viz {

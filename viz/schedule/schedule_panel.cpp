@@ -5,9 +5,9 @@
 #include <sstream>
 
 #include "lab/analysis/index/wording.hpp"
+#include "lab/report/stage/pen.hpp"
 #include "sim/kernel/ascii.hpp"
 #include "sim/kernel/phrases.hpp"
-#include "lab/report/stage/pen.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/schedule/schedule_parts.hpp"
 #include "viz/shell/by_hand_panel.hpp"

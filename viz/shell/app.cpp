@@ -59,7 +59,7 @@ App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_pane
   actions_.add({"puzzle.next", "The next puzzle", {}, "", [this](Model& m, const std::string&) { if (has_threads) course_.open_next_puzzle(m); else m.host_request = "next-puzzle"; }, ""});
   actions_.add_unlisted({"scenario.save-and-new", "Save, then start a new scenario", {}, "", [this](Model& m, const std::string&) { m.save_ends_document = true; perform("lab.save"); }, ""});
   add_copy_actions(actions_, present_);
-  actions_.add({"choose.open", "Which TTL do I need?", {}, "", [](Model& m, const std::string&) { if (has_threads) m.shows_choose = true; else m.host_request = "choose"; }, ""});
+  if (has_advice()) actions_.add({"choose.open", "Which TTL do I need?", {}, "", [](Model& m, const std::string&) { if (has_threads) m.shows_choose = true; else m.host_request = "choose"; }, ""});
   for (const auto& panel : panels_) {
     Panel* const which = panel.get();
     if (which->dock() != Dock::over)
@@ -120,7 +120,7 @@ void App::do_intents() {
 }
 
 bool App::is_busy() const {
-  return so_far_.is_busy() || (model.palette_is_open && gallery_.is_busy()) || (model.shows_course && course_.is_busy()) || (model.shows_choose && choose_.is_busy()) ||
+  return so_far_.is_busy() || (model.palette_is_open && gallery_.is_busy()) || (model.shows_course && course_.is_busy()) || (advice_ && model.shows_choose && advice_->is_busy()) ||
          std::any_of(panels_.begin(), panels_.end(), [](const auto& panel) { return panel->is_busy(); });
 }
 
@@ -266,7 +266,7 @@ void App::draw_timeline_and_panels(Ui& ui, Area middle) {
 }
 
 void App::draw_screen(Ui& ui, Area area) {
-  if (has_threads && model.shows_choose) return choose_.draw(model, ui, area);
+  if (advice_ && model.shows_choose) return advice_->draw(model, ui, area);
   if (model.shows_course) return draw_course(ui, area);
   const bool has_picture = model.status != Status::failed && model.has_run();
   if (has_picture && model.is_presenting) {
@@ -301,7 +301,7 @@ void App::draw_overlays(Ui& ui, const Area& window) {
   draw_panel("hand");
   if (model.menu == "moves") by_hand().draw_menu(ui);
   if (model.menu == "more") draw_more_menu(model, ui, window.width());
-  if (has_threads && model.shows_choose) choose_.draw_menu(model, ui);
+  if (advice_ && model.shows_choose) advice_->draw_menu(model, ui);
   draw_help(model, ui, actions_, window);
   draw_palette(model, ui, actions_, window, gallery_);
   draw_confirmation(model, ui, window);

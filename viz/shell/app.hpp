@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "viz/shell/by_hand_panel.hpp"
-#include "viz/shell/choose_view.hpp"
+#include "viz/shell/advice_page.hpp"
 #include "viz/shell/course_view.hpp"
 #include "viz/shell/gallery.hpp"
 #include "viz/shell/panel.hpp"
@@ -44,7 +44,8 @@ class App {
   /// Work is under way in the background.
   bool is_busy() const;
 
-  ChooseView& choose() { return choose_; }
+  /// Null in a browser, and in a program without it.
+  AdvicePage* advice() { return advice_.get(); }
   CourseView& course() { return course_; }
   const PresentView& presenter() const { return present_; }
   TimelineView& timeline() { return timeline_; }
@@ -86,7 +87,7 @@ class App {
   TimelineView timeline_;
   RunSoFar so_far_;
   CourseView course_;
-  ChooseView choose_;
+  std::unique_ptr<AdvicePage> advice_ = make_advice_page();
   PresentView present_;
   Gallery gallery_;
   std::vector<std::unique_ptr<Panel>> panels_;

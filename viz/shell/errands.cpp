@@ -54,7 +54,8 @@ ReadResult read_scenario_of_lock(const std::string& path) {
 }
 
 bool is_for_choose(const std::string& path, bool is_shown) {
-  if (choose::has_form_link(path) || has_extension(path, ".csv") || has_extension(path, ".tsv") || has_extension(path, ".log"))
+  if (!has_threads || !has_advice()) return false;
+  if (is_advice_link(path) || has_extension(path, ".csv") || has_extension(path, ".tsv") || has_extension(path, ".log"))
     return true;
   return is_shown && path != new_scenario_path && link_in(path).empty() && view_text(path).empty() && !read_scenario_file(path).scenario;
 }
@@ -172,9 +173,9 @@ Errands::Opened Errands::run_changed(const std::string& path, const std::vector<
 }
 
 void Errands::open(const std::string& path, const std::vector<Change>& changes) {
-  app_.model.shows_choose = has_threads && !is_draft_line(path) && is_for_choose(path, app_.model.shows_choose);
+  app_.model.shows_choose = !is_draft_line(path) && is_for_choose(path, app_.model.shows_choose);
   if (app_.model.shows_choose)
-    return choose::has_form_link(path) ? app_.choose().open_link(path) : app_.choose().take_files({path});
+    return is_advice_link(path) ? app_.advice()->open_link(path) : app_.advice()->take_files({path});
   if (is_lua_file_name(path) && app_.model.has_run()) return open_lua(path);
   begin_opening(path, changes);
 }
@@ -204,7 +205,7 @@ void Errands::open_dropped(const std::vector<std::string>& paths) {
   if (paths.empty()) return;
   if (!is_measured(paths.front())) return open(paths.front());
   app_.model.shows_choose = true;
-  app_.choose().take_files(paths);
+  app_.advice()->take_files(paths);
 }
 
 void Errands::take_opened(Opened opened) {

@@ -6,8 +6,8 @@
 #include <sstream>
 
 #include "lab/input/file_names.hpp"
-#include "sim/kernel/ascii.hpp"
 #include "lab/scenario/format/lua_file_name.hpp"
+#include "sim/kernel/ascii.hpp"
 #include "viz/rerun/background.hpp"
 #include "viz/shell/controls.hpp"
 

@@ -9,6 +9,7 @@
 #include "lab/report/stage/pen.hpp"
 #include "lab/scenario/format/catalogue.hpp"
 #include "lab/scenario/format/user_lock.hpp"
+#include "viz/shell/advice_page.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"
 
@@ -42,6 +43,7 @@ static void draw_start_bar(Ui& ui, const Area& area, bool has_two_rows) {
   Sheet sheet;
   Point at{area.left + gap, area.top};
   for (const Way& way : ways) {
+    if (way.action == std::string_view("choose.open") && !has_advice()) continue;
     if (at.x + wide > area.right) {
       at = {area.left + gap, at.y + high};
       wide = (area.width() - 3 * gap) / 2;

@@ -6,6 +6,7 @@
 #include <array>
 
 #include "viz/rerun/background.hpp"
+#include "viz/shell/advice_page.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/menu.hpp"
 
@@ -207,7 +208,9 @@ class Toolbar {
             {"Full screen", "full-screen", "window.full-screen"},
             {model_.theme == Theme::dark ? "Light theme" : "Dark theme", "theme", "theme.toggle", "L"},
             model_.real.recording ? experiment() : Tool(),
-            {"Which TTL?", "choose", "choose.open", "How many jobs a month run twice, and what is the cheapest fix?"},
+            has_advice() ? Tool{"Which TTL?", "choose", "choose.open",
+                                "How many jobs a month run twice, and what is the cheapest fix?"}
+                         : Tool(),
             {"All actions", "palette", "palette.toggle", "Search all actions (Ctrl+P)"},
             {"Keys and gestures", "help", "help.toggle", "?"}};
   }

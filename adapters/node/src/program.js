@@ -49,7 +49,7 @@ function cacheFolder() {
     if (fs.statSync(file).isFile()) hash.update(`${name}\0`).update(fs.readFileSync(file));
     else for (const entry of fs.readdirSync(file).sort()) add(path.join(name, entry));
   }
-  ["CMakeLists.txt", "algorithms", "cmake", "courses", "scenarios", "sim"].forEach(add);
+  ["CMakeLists.txt", "algorithms", "cli", "cmake", "courses", "extras", "lab", "scenarios", "sim"].forEach(add);
   const cache = process.env.XDG_CACHE_HOME || path.join(os.homedir(), ".cache");
   return path.resolve(cache, "lockstep", hash.digest("hex").slice(0, 16));
 }

@@ -9,10 +9,10 @@
 #include <utility>
 #include <vector>
 
-#include "sim/check/client_crash.hpp"
 #include "algorithms/command/child/child_process.hpp"
 #include "algorithms/command/child/known_answers.hpp"
 #include "algorithms/command/child/protocol.hpp"
+#include "sim/check/client_crash.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/random.hpp"
 #include "sim/trace/abbreviated.hpp"

@@ -8,11 +8,11 @@
 #include <sstream>
 #include <thread>
 
-#include "sim/kernel/lock_error.hpp"
-#include "sim/kernel/time.hpp"
-#include "lab/report/progress.hpp"
 #include "extras/spawn/local_socket.hpp"
 #include "extras/spawn/shims.hpp"
+#include "lab/report/progress.hpp"
+#include "sim/kernel/lock_error.hpp"
+#include "sim/kernel/time.hpp"
 
 namespace lockstep::application::postgres {
 namespace {

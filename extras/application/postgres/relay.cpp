@@ -6,10 +6,10 @@
 #include <csignal>
 
 #include "extras/application/postgres/rewriting.hpp"
+#include "lab/report/table.hpp"
 #include "sim/kernel/assert.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/random.hpp"
-#include "lab/report/table.hpp"
 #include "sim/services/redis/number.hpp"
 
 namespace lockstep::application::postgres {

@@ -3,8 +3,8 @@
 
 #include "extras/application/postgres/gate.hpp"
 #include "extras/application/postgres/installation.hpp"
-#include "sim/kernel/time.hpp"
 #include "extras/spawn/local_socket.hpp"
+#include "sim/kernel/time.hpp"
 
 namespace lockstep::application::postgres {
 

@@ -5,8 +5,8 @@
 // of rows, and a table costs nothing unless a run touches it. Transaction ids and new object ids go on counting.
 #pragma once
 
-#include "extras/application/postgres/catalog.hpp"
 #include "algorithms/command/child/known_answers.hpp"
+#include "extras/application/postgres/catalog.hpp"
 
 namespace lockstep::application::postgres {
 

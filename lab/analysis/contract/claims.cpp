@@ -5,8 +5,8 @@
 
 #include "algorithms/registry.hpp"
 #include "lab/analysis/contract/lock_judge.hpp"
-#include "sim/check/words.hpp"
 #include "lab/scenario/format/client_defaults.hpp"
+#include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
 
 namespace lockstep::analysis {

@@ -7,8 +7,8 @@
 #include <array>
 
 #include "algorithms/user/user_locks.hpp"
-#include "sim/check/client_crash.hpp"
 #include "lab/scenario/format/user_lock.hpp"
+#include "sim/check/client_crash.hpp"
 
 namespace lockstep::analysis {
 namespace {

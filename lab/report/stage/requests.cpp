@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/check/words.hpp"
 #include "lab/report/stage/effect.hpp"
+#include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
 
 namespace lockstep::stage {

@@ -6,9 +6,9 @@
 #include <array>
 #include <map>
 
-#include "sim/check/words.hpp"
 #include "lab/report/picture/painter.hpp"
 #include "lab/report/stage/moment.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::stage {
 namespace {

@@ -7,10 +7,10 @@
 #include <map>
 
 #include "lab/analysis/index/wording.hpp"
+#include "lab/report/stage/effect.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/check/lost_update.hpp"
 #include "sim/check/words.hpp"
-#include "lab/report/stage/effect.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/abbreviated.hpp"
 #include "sim/trace/application_facts.hpp"

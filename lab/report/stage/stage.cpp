@@ -6,9 +6,9 @@
 #include <array>
 #include <cmath>
 
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/stage/boundary.hpp"
 #include "lab/report/stage/boxes.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::stage {
 namespace {

@@ -3,14 +3,14 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/check/words.hpp"
-#include "sim/kernel/assert.hpp"
 #include "lab/report/stage/application_steps.hpp"
 #include "lab/report/stage/events.hpp"
 #include "lab/report/stage/findings.hpp"
 #include "lab/report/stage/queues.hpp"
 #include "lab/report/stage/requests.hpp"
 #include "lab/report/stage/selection.hpp"
+#include "sim/check/words.hpp"
+#include "sim/kernel/assert.hpp"
 
 namespace lockstep::stage {
 namespace {

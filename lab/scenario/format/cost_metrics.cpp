@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/check/words.hpp"
 #include "lab/input/scanning.hpp"
 #include "lab/input/units.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep {
 namespace {

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/check/verdict.hpp"
 #include "lab/input/json_text.hpp"
+#include "sim/check/verdict.hpp"
 
 namespace lockstep {
 

@@ -3,9 +3,9 @@
 #include <filesystem>
 #include <fstream>
 
+#include "algorithms/command/child/lock_command.hpp"
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
-#include "algorithms/command/child/lock_command.hpp"
 #include "lab/input/input_log.hpp"
 #include "lab/input/plain_text.hpp"
 #include "lab/input/portable_path.hpp"

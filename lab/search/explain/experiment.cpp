@@ -6,11 +6,11 @@
 #include "algorithms/registry.hpp"
 #include "lab/analysis/contract/breach_cause.hpp"
 #include "lab/analysis/observations.hpp"
-#include "sim/check/fencing.hpp"
 #include "lab/input/units.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/warnings.hpp"
 #include "lab/scenario/format/write.hpp"
+#include "sim/check/fencing.hpp"
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep {

@@ -4,21 +4,21 @@
 #include <algorithm>
 #include <utility>
 
+#include "algorithms/command/child/lock_command.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "lab/analysis/contract/excuse.hpp"
 #include "lab/analysis/metrics.hpp"
 #include "lab/analysis/number_bounds.hpp"
 #include "lab/analysis/tested_cause/tested_cause.hpp"
 #include "lab/analysis/waits.hpp"
-#include "sim/check/words.hpp"
-#include "algorithms/command/child/lock_command.hpp"
-#include "sim/kernel/defect.hpp"
 #include "lab/scenario/format/number_bound.hpp"
 #include "lab/scenario/format/user_lock.hpp"
 #include "lab/search/explore/judging.hpp"
 #include "lab/search/explore/retiming.hpp"
 #include "lab/search/shrink/edits.hpp"
 #include "lab/search/shrink/shrink.hpp"
+#include "sim/check/words.hpp"
+#include "sim/kernel/defect.hpp"
 
 namespace lockstep::explore {
 namespace {

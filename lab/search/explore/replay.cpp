@@ -5,13 +5,13 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "sim/kernel/defect.hpp"
 #include "lab/scenario/format/catalogue.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/vocabulary.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/search/explore/judging.hpp"
 #include "lab/search/explore/retiming.hpp"
+#include "sim/kernel/defect.hpp"
 
 namespace lockstep::explore {
 namespace {

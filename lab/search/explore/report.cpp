@@ -11,9 +11,7 @@
 #include "algorithms/user/user_locks.hpp"
 #include "lab/analysis/contract/lua_code.hpp"
 #include "lab/analysis/unused_parts.hpp"
-#include "sim/check/words.hpp"
 #include "lab/input/units.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/breach_lines.hpp"
 #include "lab/report/junit_writer.hpp"
 #include "lab/report/output.hpp"
@@ -25,6 +23,8 @@
 #include "lab/scenario/format/write.hpp"
 #include "lab/scenario/program_name.hpp"
 #include "lab/scenario/variation.hpp"
+#include "sim/check/words.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::explore {
 namespace {

@@ -12,8 +12,8 @@
 #include <set>
 #include <tuple>
 
-#include "algorithms/user/user_locks.hpp"
 #include "algorithms/command/child/lock_command.hpp"
+#include "algorithms/user/user_locks.hpp"
 #include "lab/scenario/batch.hpp"
 #include "lab/scenario/format/user_lock.hpp"
 #include "lab/search/explore/course.hpp"

@@ -4,10 +4,10 @@
 #include <set>
 
 #include "lab/analysis/waits.hpp"
-#include "sim/kernel/defect.hpp"
 #include "lab/search/explore/course.hpp"
 #include "lab/search/explore/judging.hpp"
 #include "lab/search/explore/retiming.hpp"
+#include "sim/kernel/defect.hpp"
 
 namespace lockstep::explore {
 namespace {

@@ -5,13 +5,13 @@
 #include <algorithm>
 
 #include "lab/input/suggestion.hpp"
-#include "sim/kernel/ascii.hpp"
 #include "lab/report/table.hpp"
 #include "lab/scenario/format/experiment_keys.hpp"
 #include "lab/scenario/format/json_cursor.hpp"
 #include "lab/scenario/format/spelling.hpp"
 #include "lab/scenario/value_list.hpp"
 #include "lab/scenario/variant.hpp"
+#include "sim/kernel/ascii.hpp"
 
 namespace lockstep {
 namespace {

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/kernel/random.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/variant.hpp"
 #include "lab/sweep/engine/experiment_file.hpp"
+#include "sim/kernel/random.hpp"
 
 namespace lockstep {
 namespace {

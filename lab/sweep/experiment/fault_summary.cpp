@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/check/words.hpp"
 #include "lab/input/units.hpp"
 #include "lab/report/table.hpp"
 #include "lab/scenario/format/fault_names.hpp"
@@ -13,6 +12,7 @@
 #include "lab/sweep/engine/answer.hpp"
 #include "lab/sweep/engine/assumptions.hpp"
 #include "lab/sweep/experiment/results.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::experiment {
 namespace {

@@ -4,13 +4,13 @@
 
 #include <algorithm>
 
-#include "sim/check/conclusion.hpp"
 #include "lab/report/table.hpp"
 #include "lab/sweep/engine/answer.hpp"
 #include "lab/sweep/engine/assumptions.hpp"
 #include "lab/sweep/engine/chart_text.hpp"
 #include "lab/sweep/engine/experiment_file.hpp"
 #include "lab/sweep/engine/place_words.hpp"
+#include "sim/check/conclusion.hpp"
 
 namespace lockstep::experiment {
 namespace {

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
-#include "algorithms/user/user_locks.hpp"
 #include "algorithms/command/child/lock_command.hpp"
+#include "algorithms/user/user_locks.hpp"
 #include "lab/report/changed_run.hpp"
 #include "lab/scenario/cost/costs.hpp"
 #include "lab/scenario/format/reader.hpp"

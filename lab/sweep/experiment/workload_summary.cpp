@@ -5,12 +5,12 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/check/words.hpp"
 #include "lab/report/table.hpp"
 #include "lab/scenario/format/step_search.hpp"
 #include "lab/scenario/format/workload.hpp"
 #include "lab/sweep/engine/assumptions.hpp"
 #include "lab/sweep/experiment/results.hpp"
+#include "sim/check/words.hpp"
 
 namespace lockstep::experiment {
 namespace {

@@ -1,7 +1,7 @@
 #include "lab/sweep/report/journal_upgrade.hpp"
 
-#include "sim/check/client_crash.hpp"
 #include "lab/sweep/engine/plan.hpp"
+#include "sim/check/client_crash.hpp"
 
 namespace lockstep {
 namespace {

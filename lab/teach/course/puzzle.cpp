@@ -4,7 +4,6 @@
 
 #include <filesystem>
 
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/table.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/link/untrusted.hpp"
@@ -12,6 +11,7 @@
 #include "lab/teach/course/fields.hpp"
 #include "lab/teach/exercise/assessment.hpp"
 #include "lab/teach/schedule/moves.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::course {
 namespace {

@@ -6,12 +6,12 @@
 #include <algorithm>
 
 #include "algorithms/registry.hpp"
-#include "sim/check/conclusion.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/spelling.hpp"
 #include "lab/scenario/format/user_lock.hpp"
 #include "lab/teach/exercise/changes.hpp"
 #include "lab/teach/exercise/duties.hpp"
+#include "sim/check/conclusion.hpp"
 
 namespace lockstep::grading {
 namespace {

@@ -5,8 +5,6 @@
 #include <algorithm>
 
 #include "lab/analysis/tested_cause/tested_cause.hpp"
-#include "sim/kernel/defect.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/search/explore/explore.hpp"
 #include "lab/teach/exercise/assessment.hpp"
@@ -17,6 +15,8 @@
 #include "lab/teach/grade/plain_words.hpp"
 #include "lab/teach/grade/simplify.hpp"
 #include "lab/teach/grade/variants.hpp"
+#include "sim/kernel/defect.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::grading {
 namespace {

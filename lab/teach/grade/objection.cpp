@@ -9,11 +9,11 @@
 #include "lab/analysis/waits.hpp"
 #include "lab/scenario/format/number_bound.hpp"
 #include "lab/search/explore/result.hpp"
-#include "sim/services/list/words.hpp"
 #include "lab/teach/exercise/assessment.hpp"
 #include "lab/teach/exercise/duties.hpp"
 #include "lab/teach/grade/contract_rules.hpp"
 #include "lab/teach/grade/plain_words.hpp"
+#include "sim/services/list/words.hpp"
 
 namespace lockstep::grading {
 namespace {

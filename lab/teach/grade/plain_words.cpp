@@ -11,12 +11,12 @@
 #include <map>
 
 #include "lab/analysis/metrics.hpp"
-#include "sim/check/words.hpp"
 #include "lab/input/units.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/scenario/format/vocabulary.hpp"
 #include "lab/scenario/triggers.hpp"
 #include "lab/search/shrink/edits.hpp"
+#include "sim/check/words.hpp"
+#include "sim/kernel/phrases.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
 

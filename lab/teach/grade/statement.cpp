@@ -5,7 +5,6 @@
 #include <map>
 
 #include "lab/analysis/applicable_checks.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/scenario/format/number_bound.hpp"
 #include "lab/scenario/format/vocabulary.hpp"
 #include "lab/search/explore/menu.hpp"
@@ -15,6 +14,7 @@
 #include "lab/teach/grade/grade.hpp"
 #include "lab/teach/grade/plain_words.hpp"
 #include "lab/teach/grade/variants.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::grading {
 namespace {

@@ -1,8 +1,8 @@
 // The other runs that a fix has to survive: without the exercise's faults, at other timings, and with further faults.
 #pragma once
 
-#include "sim/lua/step_budget.hpp"
 #include "lab/teach/grade/objection.hpp"
+#include "sim/lua/step_budget.hpp"
 
 namespace lockstep::grading {
 

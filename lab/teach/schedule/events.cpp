@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "lab/analysis/index/wording.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/report/stage/effect.hpp"
-#include "sim/services/list/words.hpp"
 #include "lab/teach/schedule/flights.hpp"
+#include "sim/kernel/phrases.hpp"
+#include "sim/services/list/words.hpp"
 
 namespace lockstep::schedule {
 namespace {

@@ -6,10 +6,10 @@
 #include <set>
 
 #include "lab/analysis/index/wording.hpp"
-#include "sim/kernel/ascii.hpp"
-#include "sim/kernel/phrases.hpp"
 #include "lab/scenario/triggers.hpp"
 #include "lab/teach/schedule/events.hpp"
+#include "sim/kernel/ascii.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::schedule {
 namespace {

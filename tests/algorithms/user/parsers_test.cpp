@@ -2,8 +2,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <nlohmann/json.hpp>
 
-#include "algorithms/command/resp_parser.hpp"
 #include "algorithms/command/child/protocol.hpp"
+#include "algorithms/command/resp_parser.hpp"
 #include "sim/kernel/random.hpp"
 
 using namespace lockstep;

@@ -9,8 +9,8 @@
 #include <filesystem>
 #include <fstream>
 
-#include "lab/analysis/failure.hpp"
 #include "extras/choose/form/form_answer.hpp"
+#include "lab/analysis/failure.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/link/fragment.hpp"
 #include "lab/scenario/run.hpp"

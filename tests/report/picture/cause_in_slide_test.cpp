@@ -2,11 +2,11 @@
 #include <catch2/catch_test_macros.hpp>
 #include <regex>
 
-#include "sim/check/conclusion.hpp"
 #include "lab/report/picture/excerpt.hpp"
 #include "lab/report/picture/still.hpp"
 #include "lab/scenario/format/catalogue.hpp"
 #include "lab/scenario/format/reader.hpp"
+#include "sim/check/conclusion.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::picture {

@@ -1,8 +1,8 @@
 // The mechanism that a failure is attributed to is that of the fault which was injected.
-#include "scenarios.hpp"
 #include "lab/report/exports/formats.hpp"
 #include "lab/report/report.hpp"
 #include "lab/report/telling/narration.hpp"
+#include "scenarios.hpp"
 
 namespace lockstep::testing {
 namespace {

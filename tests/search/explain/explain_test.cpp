@@ -2,10 +2,10 @@
 
 #include <sstream>
 
-#include "scenarios.hpp"
 #include "cli/common/command_line.hpp"
 #include "cli/common/commands.hpp"
 #include "lab/search/explain/experiment.hpp"
+#include "scenarios.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::testing {

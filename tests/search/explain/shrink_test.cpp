@@ -1,7 +1,7 @@
 #include "lab/search/shrink/shrink.hpp"
 
-#include "scenarios.hpp"
 #include "lab/report/programs.hpp"
+#include "scenarios.hpp"
 
 namespace lockstep::testing {
 namespace {

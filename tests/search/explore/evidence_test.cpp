@@ -2,8 +2,8 @@
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/check/words.hpp"
 #include "lab/report/picture/recording.hpp"
+#include "sim/check/words.hpp"
 #include "tests/search/explore/mutants.hpp"
 #include "tests/search/explore/support.hpp"
 

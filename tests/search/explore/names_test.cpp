@@ -2,8 +2,8 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include "lab/analysis/contract/breach_cause.hpp"
-#include "sim/kernel/random.hpp"
 #include "lab/sweep/engine/plan.hpp"
+#include "sim/kernel/random.hpp"
 #include "tests/search/explore/support.hpp"
 
 namespace lockstep::explore {

@@ -7,10 +7,10 @@
 #include <sstream>
 
 #include "lab/input/units.hpp"
-#include "sim/kernel/random.hpp"
 #include "lab/scenario/format/reader.hpp"
-#include "sim/services/redis/operations.hpp"
 #include "lab/teach/schedule/client_code.hpp"
+#include "sim/kernel/random.hpp"
+#include "sim/services/redis/operations.hpp"
 
 namespace lockstep::schedule {
 namespace {

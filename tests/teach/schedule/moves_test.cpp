@@ -4,16 +4,16 @@
 #include <boost/algorithm/string/replace.hpp>
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/kernel/random.hpp"
 #include "lab/report/stage/walkthrough.hpp"
 #include "lab/scenario/format/lessons.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/write.hpp"
-#include "sim/services/list/words.hpp"
 #include "lab/teach/course/course.hpp"
 #include "lab/teach/grade/grade.hpp"
 #include "lab/teach/schedule/client_code.hpp"
 #include "lab/teach/schedule/events.hpp"
+#include "sim/kernel/random.hpp"
+#include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/teach/schedule/network_truth.hpp"

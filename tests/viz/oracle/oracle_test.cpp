@@ -5,10 +5,10 @@
 
 #include "lab/report/summary.hpp"
 #include "lab/search/explore/random_schedule.hpp"
+#include "lab/teach/course/course.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/services/list/state/readers.hpp"
 #include "sim/services/list/words.hpp"
-#include "lab/teach/course/course.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/support/random_redlock.hpp"
 #include "tests/viz/oracle/statements.hpp"

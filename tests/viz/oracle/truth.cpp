@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cstring>
 
-#include "sim/model/store.hpp"
 #include "lab/scenario/build.hpp"
 #include "lab/scenario/program.hpp"
+#include "sim/model/store.hpp"
 #include "sim/services/chubby/operations.hpp"
 #include "sim/services/chubby/server.hpp"
 #include "sim/services/consul/server.hpp"

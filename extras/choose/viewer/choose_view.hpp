@@ -9,22 +9,23 @@
 
 #include "extras/choose/form/form_answer.hpp"
 #include "viz/rerun/latest.hpp"
-#include "viz/shell/panel.hpp"
+#include "viz/shell/advice_page.hpp"
 
 namespace lockstep::viz {
 
 /// The advice names the flags of `lockstep choose`, such as --pause. A form has fields in their place.
 std::string with_field_labels(std::string text);
 
-class ChooseView {
+/// For register_advice().
+AdviceProvider choose_provider();
+
+class ChooseView final : public AdvicePage {
  public:
-  /// Fills the form and asks.
-  void open_link(const std::string& link);
-  void take_files(const std::vector<std::string>& paths);
-  void draw(Model& model, Ui& ui, const Area& area);
-  /// The choices of a field, if they are open.
-  void draw_menu(const Model& model, Ui& ui);
-  bool is_busy() const { return is_asking_; }
+  void open_link(const std::string& link) override;
+  void take_files(const std::vector<std::string>& paths) override;
+  void draw(Model& model, Ui& ui, const Area& area) override;
+  void draw_menu(const Model& model, Ui& ui) override;
+  bool is_busy() const override { return is_asking_; }
 
   const choose::Form& form() const { return form_; }
   /// Null until there is one.

@@ -1,4 +1,4 @@
-#include "viz/shell/choose_view.hpp"
+#include "extras/choose/viewer/choose_view.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "extras/choose/advice_tables.hpp"
+#include "extras/choose/form/form_link.hpp"
 #include "extras/choose/pasted_text.hpp"
 #include "extras/choose/plot_marks.hpp"
 #include "lab/scenario/batch.hpp"
@@ -274,6 +275,11 @@ void ChooseView::draw(Model& model, Ui& ui, const Area& area) {
   }
   const Column column("answer", {middle + 2 * margin, page.top, page.right, page.bottom});
   draw_result(model, ui);
+}
+
+AdviceProvider choose_provider() {
+  return {.make_page = []() -> std::unique_ptr<AdvicePage> { return std::make_unique<ChooseView>(); },
+          .is_link = choose::has_form_link};
 }
 
 }  // namespace lockstep::viz

@@ -4,12 +4,21 @@
 
 #include <cmath>
 #include "extras/choose/plot_marks.hpp"
+#include "extras/choose/viewer/choose_view.hpp"
 #include "tests/viz/support.hpp"
 
 namespace lockstep::viz {
 namespace {
 
 using Catch::Matchers::ContainsSubstring;
+
+// Every test of the viewer then has the page, as the program has.
+static const bool has_page = (register_advice(choose_provider()), true);
+
+static const ChooseView& page_of(Viewer& viewer) {
+  REQUIRE(has_page);
+  return dynamic_cast<const ChooseView&>(*viewer.app().advice());
+}
 
 TEST_CASE("the TTL form: its advice names fields, not flags") {
   CHECK(with_field_labels("10 times as long (--pause), or --pauses. Check --recover-within") ==
@@ -19,7 +28,7 @@ TEST_CASE("the TTL form: its advice names fields, not flags") {
 
 TEST_CASE("the TTL form: a mistake, a dropped file, the answer, a timeline and the link") {
   Viewer viewer;
-  const ChooseView& view = viewer.app().choose();
+  const ChooseView& view = page_of(viewer);
   REQUIRE(viewer.click("choose"));
   REQUIRE(viewer.click("choose/example"));
   REQUIRE(viewer.type("choose/field/recover_within", "soon"));
@@ -59,8 +68,8 @@ TEST_CASE("the TTL form: a mistake, a dropped file, the answer, a timeline and t
 
   Viewer colleague("", 420, 900);
   colleague.open("https://example.org/choose.html" + answer.link.fragment);
-  REQUIRE(colleague.app().choose().answer() != nullptr);
-  CHECK(colleague.app().choose().answer()->advice.answer == answer.advice.answer);
+  REQUIRE(page_of(colleague).answer() != nullptr);
+  CHECK(page_of(colleague).answer()->advice.answer == answer.advice.answer);
 }
 
 }  // namespace
