@@ -66,6 +66,7 @@ case $release in
   *) set -- "$@" adapters/node/test.js adapters/python/lockstep_pytest ;;
 esac
 archive adapters "$@"
+archive programs examples/lua
 
 mkdir searches counterexamples
 # With every fault and timing, later releases take too long over these.
