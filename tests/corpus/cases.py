@@ -1,4 +1,4 @@
-"""The cases of docs/reported-bugs.md, and the verdict that each must get."""
+"""The cases of tests/corpus/README.md, and the verdict that each must get."""
 from dataclasses import dataclass, replace
 
 RACE = ("no fault",)

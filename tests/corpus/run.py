@@ -1,4 +1,4 @@
-"""Runs the cases of docs/reported-bugs.md with the program in LOCKSTEP_PROGRAM, and checks their verdicts."""
+"""Runs the cases of tests/corpus/README.md with the program in LOCKSTEP_PROGRAM, and checks their verdicts."""
 import argparse
 import json
 import os

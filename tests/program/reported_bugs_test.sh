@@ -1,4 +1,4 @@
-# The published packages of docs/reported-bugs.md get their verdicts with default options. It needs PyPI and npm.
+# The published packages of tests/corpus/README.md get their verdicts with default options. It needs PyPI and npm.
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
 needs_node

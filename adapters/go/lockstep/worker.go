@@ -1,6 +1,6 @@
 //go:build !lockstep
 
-// Serves `lockstep confirm` as one real client: docs/reference/worker-protocol.md.
+// Serves `lockstep confirm` as one real client: adapters/worker-protocol.md.
 // Editors, go vet and go build see this file too, and so work on a lock file as on any other program.
 
 package lockstep

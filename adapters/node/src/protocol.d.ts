@@ -1,4 +1,4 @@
-// The messages of docs/reference/lock-protocol.md and extras/application/README.md.
+// The messages of adapters/lock-protocol.md and extras/application/README.md.
 
 interface ClientEvent {
   client: number;

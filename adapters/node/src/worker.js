@@ -1,4 +1,4 @@
-// Serves `lockstep confirm` as one real client: docs/reference/worker-protocol.md.
+// Serves `lockstep confirm` as one real client: adapters/worker-protocol.md.
 "use strict";
 const { createInterface } = require("node:readline");
 const { Calls } = require("./calls");

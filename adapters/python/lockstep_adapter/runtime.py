@@ -19,7 +19,7 @@ class Runtime(ABC):
 
     @abstractmethod
     def act(self, action: Message) -> None:
-        """Reports an action of docs/reference/lock-protocol.md."""
+        """Reports an action of adapters/lock-protocol.md."""
 
     @abstractmethod
     def wait(self, is_over: Callable[[], object]) -> None:

@@ -1,4 +1,4 @@
-"""Serves `lockstep confirm` as one real client: docs/reference/worker-protocol.md.
+"""Serves `lockstep confirm` as one real client: adapters/worker-protocol.md.
 
 All calls run on the main thread, since libraries keep their tokens in thread-local data. Each is a greenlet, so that
 others can go on while it waits for the event loop.

@@ -12,7 +12,7 @@ import (
 
 const forever = 100 * 365 * 24 * time.Hour
 
-// serve speaks the worker protocol of docs/reference/worker-protocol.md, one call after the other.
+// serve speaks the worker protocol of adapters/worker-protocol.md, one call after the other.
 func serve(w *worker) {
 	calls := make(chan []string, 64)
 	go func() {

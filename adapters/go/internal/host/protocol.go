@@ -6,7 +6,7 @@ import (
 	"strconv"
 )
 
-// event is a line from Lockstep; see docs/reference/lock-protocol.md.
+// event is a line from Lockstep; see adapters/lock-protocol.md.
 type event struct {
 	Event       string
 	Client      int64

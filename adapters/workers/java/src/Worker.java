@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
-/** The worker protocol of docs/reference/worker-protocol.md. All calls run on one thread, which owns the locks. */
+/** The worker protocol of adapters/worker-protocol.md. All calls run on one thread, which owns the locks. */
 abstract class Worker {
     static final long FOREVER = TimeUnit.DAYS.toMillis(36_500);
     static final String CLIENT = env("CLIENT", "client");
