@@ -140,5 +140,5 @@ enter_node_project() {
 # tutorial_block LANGUAGE N [PAGE]: by default of the tutorial on application tests.
 tutorial_block() {
   awk -v start="\`\`\`$1" -v wanted="$2" '/^```/ { on = $0 == start && ++seen == wanted; next } on' \
-    "$source_folder/docs/tutorials/${3:-application}.md"
+    "$source_folder/docs/extras/${3:-application}.md"
 }

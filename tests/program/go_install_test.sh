@@ -1,4 +1,4 @@
-# go get installs the adapter from a folder, a module zip and a git URL, as docs/reference/go-adapter.md says.
+# go get installs the adapter from a folder, a module zip and a git URL, as docs/reference/adapters.md and adapters/README.md say.
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
 needs_go

@@ -1,4 +1,4 @@
-# The oldest and the newest clients of docs/reference/node-adapter.md run with no option set, and so does TypeScript.
+# The oldest and the newest clients of docs/reference/adapters.md run with no option set, and so does TypeScript.
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
 needs_node

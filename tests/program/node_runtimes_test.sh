@@ -1,4 +1,4 @@
-# The adapter works on the oldest and the newest Node.js of docs/reference/node-adapter.md.
+# The adapter works on the oldest and the newest Node.js of docs/reference/adapters.md.
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
 not_under_sanitizers

@@ -8,7 +8,7 @@ tests=$source_folder/tests/application
 for runtime in oldest newest; do
   needs_runtime $runtime
   version=$("$python" -c 'import sys; print("%d.%d" % sys.version_info[:2])')
-  says "$source_folder/docs/reference/python-adapter.md" " $version"
+  says "$source_folder/docs/reference/adapters.md" " $version"
   step "$python" -m unittest discover -s "$source_folder/adapters/python/tests"
   renews_and_releases "$python '$python_examples/redis_asyncio_lock.py'"
 

@@ -1,4 +1,4 @@
-"""The fixture `sim`: docs/reference/application-tests.md."""
+"""The fixture `sim`: docs/extras/application-tests.md."""
 
 import linecache
 import math
