@@ -34,9 +34,13 @@ foreach(name README.md CONTRIBUTING.md adapters assignments courses docs example
     file(COPY "${SOURCE}/${name}" DESTINATION "${STAGING}/data" REGEX "/(${generated}|${hidden})$" EXCLUDE)
   endif()
 endforeach()
-# Pages beside the code that define formats and names which users meet.
-foreach(folder sim/trace lab/analysis/cause lab/scenario/link)
-  file(COPY "${SOURCE}/${folder}/README.md" DESTINATION "${STAGING}/data/${folder}")
+# The manual links to these pages beside the code, for formats and exact rules.
+foreach(layer sim algorithms lab viz extras)
+  file(GLOB_RECURSE pages RELATIVE "${SOURCE}" "${SOURCE}/${layer}/README.md")
+  foreach(page IN LISTS pages)
+    cmake_path(GET page PARENT_PATH folder)
+    file(COPY "${SOURCE}/${page}" DESTINATION "${STAGING}/data/${folder}")
+  endforeach()
 endforeach()
 execute_process(COMMAND chmod -R u=rwX,go=rX "${STAGING}/data" COMMAND_ERROR_IS_FATAL ANY)  # whatever the clone's umask
 file(GLOB_RECURSE pages RELATIVE "${STAGING}/data" "${STAGING}/data/*.md")

@@ -14,8 +14,12 @@ anchors() {
 }
 
 echo README.md >linked
-# Those that come with the adapters and examples need no link from another.
-other_pages() { (cd "$source_folder" && find adapters examples \( -name node_modules -o -name '*venv' \) -prune -o -name '*.md' -print); }
+# Those that lie beside the code, the adapters and the examples need no link from another.
+other_pages() {
+  (cd "$source_folder" && for folder in adapters examples sim algorithms lab viz extras cmake tests; do
+    [ ! -d "$folder" ] || find "$folder" \( -name node_modules -o -name '*venv' \) -prune -o -name '*.md' -print
+  done)
+}
 
 for page in $(pages) $(other_pages); do
   prose "$source_folder/$page" | grep -o '\]([^) ]*)' | sed 's/^..//; s/.$//' | while IFS= read -r link; do
