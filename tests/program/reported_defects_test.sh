@@ -1,4 +1,4 @@
-# The search finds the defects of docs/tutorials/real-library.md in the real code, from scenarios without faults, and not in the fix.
+# The search finds the defects of examples/README.md in the real code, from scenarios without faults, and not in the fix.
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
 needs_node

@@ -1,4 +1,4 @@
-"""Two workers of ten commands each. `pytest --durations=0` gives the times in docs/performance.md."""
+"""Two workers of ten commands each. `pytest --durations=0` gives the times in tests/bench/README.md."""
 import time
 
 import pytest

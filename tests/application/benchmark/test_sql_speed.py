@@ -1,4 +1,4 @@
-"""Two Django workers of ten statements each, for docs/performance.md. Run it in examples/python/postgres."""
+"""Two Django workers of ten statements each, for tests/bench/README.md. Run it in examples/python/postgres."""
 import pytest
 from django.db import transaction
 from django.db.models import F
