@@ -34,6 +34,14 @@ foreach(name README.md CONTRIBUTING.md adapters assignments courses docs example
     file(COPY "${SOURCE}/${name}" DESTINATION "${STAGING}/data" REGEX "/(${generated}|${hidden})$" EXCLUDE)
   endif()
 endforeach()
+# The manual links to these pages beside the code, for formats and exact rules.
+foreach(layer sim algorithms lab viz extras)
+  file(GLOB_RECURSE pages RELATIVE "${SOURCE}" "${SOURCE}/${layer}/README.md")
+  foreach(page IN LISTS pages)
+    cmake_path(GET page PARENT_PATH folder)
+    file(COPY "${SOURCE}/${page}" DESTINATION "${STAGING}/data/${folder}")
+  endforeach()
+endforeach()
 execute_process(COMMAND chmod -R u=rwX,go=rX "${STAGING}/data" COMMAND_ERROR_IS_FATAL ANY)  # whatever the clone's umask
 file(GLOB_RECURSE pages RELATIVE "${STAGING}/data" "${STAGING}/data/*.md")
 foreach(page IN LISTS pages)
