@@ -1,4 +1,4 @@
-# The simulated world. docs/performance.md says why each library is optimised as it is.
+# The simulated world. tests/bench/README.md says why each library is optimised as it is.
 
 lockstep_library(core PARTS kernel trace model service lock check LINKS Boost::headers fmt::fmt)
 # Samplers are inline, so a user's code must not fuse their multiplications and additions either.

@@ -1,6 +1,6 @@
 // A real client library as a lock. It runs in a child process, in step with the simulator: every call, timer and byte
 // that reaches the client is an event for the child, and virtual time stands still until the child has answered.
-// The protocol: docs/reference/lock-protocol.md.
+// The protocol: adapters/lock-protocol.md.
 #pragma once
 
 #include <map>

@@ -1,4 +1,4 @@
-// An application test, as its setup declares it: docs/reference/application-tests.md.
+// An application test, as its setup declares it: docs/extras/application-tests.md.
 #pragma once
 
 #include <array>

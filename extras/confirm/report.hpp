@@ -10,7 +10,7 @@ namespace lockstep::confirm {
 std::string confirmation_page(const Console& console, const Plan& plan, const Confirmation& confirmation,
                               const std::vector<std::string>& changes, const std::string& view_command);
 
-/// One object on one line. Its fields are a contract: docs/reference/output.md.
+/// One object on one line. Its fields are a contract: extras/confirm/README.md.
 std::string confirmation_json(const Plan& plan, const Confirmation& confirmation,
                               const std::vector<std::string>& changes);
 

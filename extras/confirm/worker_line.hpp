@@ -1,4 +1,4 @@
-// What a worker writes: docs/reference/worker-protocol.md.
+// What a worker writes: adapters/worker-protocol.md.
 #pragma once
 
 #include <optional>

@@ -82,7 +82,7 @@ std::string_view how_to_exercise(Check check) {
     case Check::raft_safety:
       return "Use a service that runs Raft";
     default:
-      return "Let two clients want the same lock at the same time";
+      return "Let a client ask for a lock while another is in its critical section";
   }
 }
 

@@ -21,6 +21,19 @@ constexpr Duration probe_max = 4h;
 /// A run is lengthened for a holder's long work only while it has fewer events than this.
 constexpr std::uint64_t cheap_events = 20'000;
 
+/// Lets the clients that `ended` has refused for good retry for ever.
+void make_refused_patient(Scenario& scenario, const Run& ended) {
+  std::set<std::string_view> impatient;
+  std::set<ProcessId> refused;
+  for (const Acquisition& one : ended.history.acquisitions())
+    if (one.refused) refused.insert(one.client);
+  for (const Acquisition* one : unserved_attempts(scenario, ended))
+    if (refused.contains(one->client) && impatient.size() < patient_clients_max)
+      impatient.insert(ended.trace.name_of(one->client));
+  for (ClientSpec& client : scenario.clients)
+    if (impatient.contains(client.name)) make_patient(client, LockOptions(scenario.algorithm_of(client)));
+}
+
 class ProgressProbe {
  public:
   explicit ProgressProbe(Scenario scenario) : scenario_(std::move(scenario)) {
@@ -74,15 +87,7 @@ class ProgressProbe {
   bool lengthen(Duration length) {
     Scenario longer = scenario_;
     longer.duration = length;
-    std::set<std::string_view> impatient;
-    std::set<ProcessId> refused;
-    for (const Acquisition& one : run_.history.acquisitions())
-      if (one.refused) refused.insert(one.client);
-    for (const Acquisition* one : unserved_attempts(scenario_, run_))
-      if (refused.contains(one->client) && impatient.size() < patient_clients_max)
-        impatient.insert(run_.trace.name_of(one->client));
-    for (ClientSpec& client : longer.clients)
-      if (impatient.contains(client.name)) make_patient(client, scenario_.algorithm_of(client));
+    make_refused_patient(longer, run_);
     try {
       run_ = run(longer, {.events_max = events_max_});
     } catch (const TooMuchWork&) {
@@ -250,6 +255,17 @@ const Acquisition* hanging_release(const Run& run, Duration bound) {
     if (one.release_started && !one.released && !one.crashed && run.trace.end() - one.release_started.at > bound)
       return &one;
   return nullptr;
+}
+
+std::optional<std::string> client_that_hides_stuck_lock(const Scenario& scenario, const Run& run, Duration duration) {
+  Scenario patient = scenario;
+  patient.duration = duration;
+  make_refused_patient(patient, run);
+  if (patient.clients == scenario.clients || find_algorithm(scenario.algorithm.name)->grants_once) return std::nullopt;
+  const Run again = lockstep::run(patient, {.seed = run.seed, .events_max = 2'000'000, .defers_digest = true});
+  for (const Violation& one : again.violations)
+    if (one.check == Check::stuck_lock && !one.clients.empty()) return std::string(again.trace.name_of(one.clients.front()));
+  return std::nullopt;
 }
 
 std::optional<NoProgress> find_no_progress(const Scenario& scenario) { return ProgressProbe(scenario).find(); }

@@ -15,6 +15,10 @@ std::vector<const Acquisition*> unserved_attempts(const Scenario& scenario, cons
 /// A release that is still under way at the end, after more than `bound`; or nullptr.
 const Acquisition* hanging_release(const Run& run, Duration bound);
 
+/// A client that gives up waits too briefly to show a stuck lock. Returns one of those that `run` has left without
+/// their lock, if it would show one by retrying until `duration`. Errors: RunError.
+std::optional<std::string> client_that_hides_stuck_lock(const Scenario& scenario, const Run& run, Duration duration);
+
 /// Proof that a lock stops its clients although nothing else goes wrong.
 struct NoProgress {
   std::string what;   ///< a phrase: "without any fault, no client acquires "job""

@@ -6,6 +6,7 @@
 
 #include "lab/analysis/longer_run.hpp"
 #include "lab/analysis/programs.hpp"
+#include "lab/analysis/progress.hpp"
 #include "lab/input/limits.hpp"
 #include "lab/input/units.hpp"
 #include "lab/scenario/format/workload.hpp"
@@ -152,6 +153,19 @@ void judge_exercise(Expected& one, const Verdict& verdict, const Expectations& d
   if (one.kind == Expected::Kind::number) one.outcome = Expected::Outcome::held;
 }
 
+/// That a check was not exercised is only a caveat. But here it is the clients that keep it from failing.
+void doubt_if_clients_gave_up(Expected& one, const Scenario& scenario, const Run& run) try {
+  if (one.outcome != Expected::Outcome::not_exercised || one.is_intended || one.checks != checks_named("stuck_lock")) return;
+  const Duration longer = run.trace.end().since_zero() + time_for_waits(scenario, one.checks);
+  if (const auto client = client_that_hides_stuck_lock(scenario, run, std::min(longer, limits::duration))) {
+    one.outcome = Expected::Outcome::undecided;
+    one.found = fmt::format("it happens if {} does not give up", *client);
+    one.remedy = R"(Set "retry_count" to "forever", and acquire without "within")";
+  }
+} catch (const RunError&) {
+  return;  // of a run that the user has not asked for
+}
+
 }  // namespace
 
 RunExpectations expectations_of(const Scenario& scenario, const Run& run, const Metrics& metrics, Verdict& verdict,
@@ -173,6 +187,7 @@ RunExpectations expectations_of(const Scenario& scenario, const Run& run, const 
       judge_by_continuation(one, *told, counts);
     else if (!is_late)
       judge_exercise(one, verdict, scenario.expect);
+    if (can_continue) doubt_if_clients_gave_up(one, scenario, run);
     apply_caveats(one, judged.caveats);
   }
   std::erase_if(judged.caveats, [&continued](const Caveat& one) {

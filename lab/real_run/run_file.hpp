@@ -1,5 +1,5 @@
 // A run of `lockstep confirm` as a file: the JSON lines of any trace, with a longer header. A real run cannot be
-// repeated from a seed, so this file is read back. See docs/reference/trace-format.md.
+// repeated from a seed, so this file is read back. See sim/trace/README.md.
 #pragma once
 
 #include <optional>

@@ -68,6 +68,11 @@ pair stuck 10s 2s '"faults": [{"at": "500ms", "crash": "alice"}], "expect": {"ne
 verdict 0 stuck.json
 verdict 1 stuck.json --with /algorithm=setnx
 verdict 2 stuck.json --with /algorithm=setnx --with /duration=30s
+# A client that gives up hides a stuck lock, but not a lock that it could have got.
+impatient='/algorithm/retry_count=3;/faults/0/at=1500ms;/expect/never=["two_holders", "stuck_lock"]'
+verdict 0 stuck.json --with "$impatient"
+verdict 2 stuck.json --with /algorithm=setnx --with "$impatient"
+says_words 'it happens if bob does not give up'
 
 # No command skips an expectation.
 pair outer 1s 2s "$never"', "experiment": {"runs": 20}'

@@ -38,6 +38,11 @@ TEST_CASE("the viewer says beside the title if a file's expectations failed or w
   CHECK(file_verdict(user.model()).result ==
         std::array{TestResult::held, TestResult::failed, TestResult::not_tested}.at(static_cast<std::size_t>(status)));
   CHECK(user.shows("headline/expectations") == (status != 0));
+  user.act("view.link", "lecture.link");
+  const std::string link = on_disk("lecture.link");
+  user.open(link.substr(0, link.find('\n')));
+  REQUIRE(user.model().document.source.empty());
+  CHECK(user.shows("headline/expectations") == (status != 0));
   user.set_ttl("9s");
   CHECK_FALSE(user.shows("headline/expectations"));
 }

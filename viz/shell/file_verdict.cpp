@@ -5,9 +5,8 @@
 namespace lockstep::viz {
 
 FileVerdict file_verdict(const Model& model) {
-  const Json& file = model.document.values;
   if (!model.has_run() || model.hides_end() || is_cut_short(*model.recording) || !model.edits.empty() ||
-      model.is_scheduling() || !file.is_object() || file.contains("experiment"))
+      model.is_scheduling() || model.is_visiting || !model.experiment_file.is_null())
     return {};
   const analysis::TestVerdict& verdict = model.recording->test_verdict();
   if (verdict.expects_nothing) return {};

@@ -10,6 +10,7 @@
 #include "lab/scenario/link/link.hpp"
 #include "viz/headless/rasteriser.hpp"
 #include "viz/shell/accessibility.hpp"
+#include "viz/shell/file_verdict.hpp"
 #include "viz/shell/redraw.hpp"
 #include "viz/web/browser.hpp"
 
@@ -97,9 +98,11 @@ std::string BrowserPage::status() {
   if (model.status == Status::showing) {
     status["name"] = model.recording->scenario.name;
     status["title"] = title_of(model);
+    const FileVerdict of_file = file_verdict(model);
+    const std::string unmet = of_file.result == analysis::TestResult::held ? "" : of_file.label + ". ";
     status["verdict"] = model.screen != Screen::run ? model.answer
                         : model.hides_end()         ? ""
-                                                    : model.recording->conclusion_with_warning();
+                                                    : unmet + model.recording->conclusion_with_warning();
     status["digest"] = to_hex((model.screen == Screen::runs ? model.shown_run() : *model.whole_run()).trace().digest());
     status["cursor"] = model.cursor.at.ns();
     status["unsaved"] = model.has_unsaved_edits;

@@ -41,7 +41,7 @@ const answer = async () => {
   await form.locator("#progress").waitFor();
   await form.locator("#answer").waitFor();
 };
-console.log(`the README's question in the form: ${(await median(() => timed(answer))).toFixed(0)} ms`);
+console.log(`the manual's question in the form: ${(await median(() => timed(answer))).toFixed(0)} ms`);
 
 const page = await browser.newPage();
 await new Viewer(page).open(`${browser.origin}/viewer.html#raft-calm`);

@@ -33,7 +33,7 @@ async function drop(page, selector, name, text) {
   await page.dispatchEvent(selector, "drop", { dataTransfer });
 }
 
-test("the README's question gets the terminal's answer, with progress, a plot and timelines", async () => {
+test("the manual's question gets the terminal's answer, with progress, a plot and timelines", async () => {
   const page = await browser.newPage();
   await page.goto(browser.origin);
   await page.getByRole("link", { name: "Choose a TTL" }).click();

@@ -1,7 +1,7 @@
 // No reload and no second tab loses work, and every screen of the viewer has an address.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, afterEach, test } from "node:test";
 import { Viewer, artefact, root, startBrowser } from "./browser.js";
@@ -281,6 +281,15 @@ test("an upload survives a reload, and the view of a link opens in a fresh brows
   const reader = await openViewer("viewer.html#fencing");
   assert.equal((await reader.gesture(() => reader.page.setInputFiles("#files", file))).digest, digest);
   assert.equal((await reader.reload()).digest, digest);
+});
+
+test("an upload's failed expectation survives a reload", async () => {
+  const file = artefact("unmet.json");
+  const clients = { alice: { does: [{ acquire: "job" }, { release: "job" }] } };
+  writeFileSync(file, JSON.stringify({ algorithm: "setnx", clients, expect: { sometimes: ["two_holders"] } }));
+  const viewer = await openViewer("viewer.html#fencing");
+  assert.match((await viewer.gesture(() => viewer.page.setInputFiles("#files", file))).verdict, /^Expectations failed/);
+  assert.match((await viewer.reload()).verdict, /^Expectations failed/);
 });
 
 test("a saved experiment whose pauses are then removed has expectations that hold", async () => {

@@ -1,4 +1,4 @@
-// The lines that a child process writes: docs/reference/lock-protocol.md.
+// The lines that a child process writes: adapters/lock-protocol.md.
 #pragma once
 
 #include <cstdint>

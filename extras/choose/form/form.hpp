@@ -34,7 +34,7 @@ struct Form {
   std::string text_of(const std::string& key) const;
 };
 
-/// The question of the README.
+/// The question of the manual.
 Form example_form();
 
 struct TakenFiles {
@@ -45,7 +45,7 @@ struct TakenFiles {
 /// if that is given and the file comes alone. Of several files for one field none is taken.
 TakenFiles take_files(Form& form, const std::vector<std::string>& paths, const std::string& key);
 
-/// The "system" and "measured" of a link: docs/reference/links.md.
+/// The "system" and "measured" of a link: lab/scenario/link/README.md.
 Json json_of(const Form& form);
 
 struct ReadForm {

@@ -1,4 +1,4 @@
-// A form as the fragment of a URL: a stored format, which docs/reference/links.md defines.
+// A form as the fragment of a URL: a stored format, which lab/scenario/link/README.md defines.
 #pragma once
 
 #include "extras/choose/form/form.hpp"

@@ -14,7 +14,7 @@
 
 namespace lockstep {
 
-/// How a violation came about. docs/reference/mechanisms.md describes each.
+/// How a violation came about. lab/analysis/cause/README.md describes each.
 enum class Mechanism : std::uint8_t {
   unknown,
   // The holder outlived its lease or session.

@@ -1,4 +1,4 @@
-// JSON as the fragment of a URL, "#v1.eNq...": what links of every kind share. docs/reference/links.md defines it.
+// JSON as the fragment of a URL, "#v1.eNq...": what links of every kind share. lab/scenario/link/README.md defines it.
 #pragma once
 
 #include "lab/scenario/link/link.hpp"

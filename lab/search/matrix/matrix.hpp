@@ -1,7 +1,7 @@
 // Every lock against every kind of fault: for each pair, the worst that a search over one such fault finds.
 //
 // The scenario is always the same: a worker holds the lock, reads, works and writes, and two others
-// contend for it. docs/explanation/which-lock-breaks.md says what each column searches.
+// contend for it. lab/search/README.md says what each column searches.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,5 @@
 // A metric's estimate over all runs of a point, with an interval whose independent units are the runs.
-// docs/guides/experiments.md names the methods.
+// lab/sweep/README.md names the methods.
 #pragma once
 
 #include <optional>

@@ -39,7 +39,7 @@ void check_refused(const std::string& link, const std::string& words) {
 
 }  // namespace
 
-TEST_CASE("the link of docs/reference/links.md opens", "[link]") {
+TEST_CASE("the link of lab/scenario/link/README.md opens", "[link]") {
   const std::string stored =
       "#v1.eNo9jcEKAjEMRP8l54VdPfZXRCTU4BbjpiRpPZT-u0HBOQ3zHswAlvw0p3rrhd6QTgtYpgO1CCSQTqrtgOXXyp0M0mWA1IBKlTFTwIq-"
       "x7AiP0SL76_VnWPvyI0CnDeDeQ3v66cBuamJxtv2z5wfO94t7A";
