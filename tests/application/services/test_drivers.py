@@ -59,7 +59,7 @@ def test_lost_update(another, sql):
             sim.at_end(lambda: sql(READ) == [2])
         with pytest.raises(Failure, match=r"test_drivers.py:\d+ +UPDATE t SET n = 1 -> waits for a lock"):
             broken.explore("")
-        assert fixed.explore("", max_runs=6).runs == 6
+        assert fixed.explore("", max_runs=6, caveats=["untried_races"]).runs == 6
 
 
 def test_copy_cancel_notify_and_inherited_sessions(sim, sql):
@@ -91,7 +91,7 @@ def test_copy_cancel_notify_and_inherited_sessions(sim, sql):
         assert asyncio.run(time_out()) == 200_005
 
     sim.processes(worker)
-    assert "races between" in " ".join(sim.explore("", max_runs=2).report.split())
+    assert "races between" in " ".join(sim.explore("", max_runs=2, caveats=["untried_races"]).report.split())
 
 
 def test_pool_that_opens_at_import(sim):
@@ -100,7 +100,7 @@ def test_pool_that_opens_at_import(sim):
     count("CREATE TABLE t (n int)")
     sim.processes(lambda: [count("INSERT INTO t VALUES (1)") for _ in range(5)])
     sim.at_end(lambda: count("TABLE t") == 5)
-    assert sim.explore("", max_runs=2).runs == 2
+    assert sim.explore("", max_runs=2, caveats=["untried_races"]).runs == 2
 
 
 def test_async_pool_of_the_test(sim, another):

@@ -105,7 +105,8 @@ def test_findings(another, connect, sql):
 
     sim = another()
     sim.processes(pytest.raises, psycopg.ProgrammingError, sql, "TABLE absent")
-    assert 'got ERROR: relation "absent" does not exist' in sim.explore("", max_runs=1).report.splitlines()[0]
+    report = sim.explore("", max_runs=1, caveats=["no_writes"]).report
+    assert 'got ERROR: relation "absent" does not exist' in report.splitlines()[0]
 
 
 def test_no_verdict(another, sql):
