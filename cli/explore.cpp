@@ -6,8 +6,6 @@
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
-#include <fstream>
-#include <iterator>
 
 #include "algorithms/command/child/lock_command.hpp"
 #include "cli/common/commands.hpp"
@@ -16,6 +14,7 @@
 #include "cli/common/scenario_files.hpp"
 #include "cli/common/shard_option.hpp"
 #include "cli/common/timing_options.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/input/input_log.hpp"
 #include "lab/input/typed_values.hpp"
 #include "lab/input/units.hpp"
@@ -168,9 +167,7 @@ class ExploreCommand {
         problems_.push_back("--merge: " + quote_path(path) + ": " + (error ? error.message() : "larger than 256 MiB"));
         continue;
       }
-      note_input(path);
-      std::ifstream file(path, std::ios::binary);
-      shards.push_back({quote_path(path), std::string(std::istreambuf_iterator<char>(file), {})});
+      shards.push_back({quote_path(path), read_input(path).bytes});
     }
     prepare_outputs();
     return explore::merge_shards(shards, problems_);

@@ -1,12 +1,11 @@
 // `lockstep schema`: the JSON Schema of a scenario file, for editors, and the tables of its reference page.
+#include "lab/input/file_reading.hpp"
 #include "lab/platform/files.hpp"
 #include "lab/scenario/format/schema.hpp"
 
 #include <CLI/CLI.hpp>
-#include <fstream>
 #include <memory>
 #include <ostream>
-#include <sstream>
 
 #include "cli/common/commands.hpp"
 #include "lab/scenario/format/reference.hpp"
@@ -16,8 +15,8 @@ namespace lockstep {
 namespace {
 
 int rewrite(const std::string& file, const CommandContext& context) {
-  std::ostringstream old;
-  if (!(old << std::ifstream(file).rdbuf()) || !platform::replace_file(file, with_tables(old.str())).empty()) {
+  const std::string old = read_bytes(file).bytes;
+  if (old.empty() || !platform::replace_file(file, with_tables(old)).empty()) {
     context.console.err << "lockstep schema: cannot read and write " << file << "\n";
     return bad_input;
   }

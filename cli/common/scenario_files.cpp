@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <ostream>
 
 #include "lab/input/file_names.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/input/plain_text.hpp"
 #include "lab/input/scanning.hpp"
 #include "lab/platform/files.hpp"
@@ -73,9 +73,7 @@ std::string not_there(const std::string& path, const std::string& program_folder
 bool may_be_scenario(const std::string& file) {
   if (has_extension(file, ".jsonc") || has_extension(file, ".json5")) return true;
   if (!has_extension(file, ".txt") && fs::path(file).has_extension()) return false;
-  std::string start(256, '\0');
-  start.resize(static_cast<std::size_t>(std::ifstream(file, std::ios::binary).read(start.data(), std::ssize(start)).gcount()));
-  const std::string text = measuring::plain_text(start);
+  const std::string text = measuring::plain_text(read_bytes(file, 256).bytes);
   return scanning::stripped(text).starts_with('{') || text.starts_with("//");
 }
 

@@ -264,7 +264,8 @@ std::optional<std::string> client_that_hides_stuck_lock(const Scenario& scenario
   if (patient.clients == scenario.clients || find_algorithm(scenario.algorithm.name)->grants_once) return std::nullopt;
   const Run again = lockstep::run(patient, {.seed = run.seed, .events_max = 2'000'000, .defers_digest = true});
   for (const Violation& one : again.violations)
-    if (one.check == Check::stuck_lock && !one.clients.empty()) return std::string(again.trace.name_of(one.clients.front()));
+    if (one.check == Check::stuck_lock && !one.clients.empty())
+      return std::string(again.trace.name_of(one.clients.front()));
   return std::nullopt;
 }
 

@@ -155,7 +155,8 @@ void judge_exercise(Expected& one, const Verdict& verdict, const Expectations& d
 
 /// That a check was not exercised is only a caveat. But here it is the clients that keep it from failing.
 void doubt_if_clients_gave_up(Expected& one, const Scenario& scenario, const Run& run) try {
-  if (one.outcome != Expected::Outcome::not_exercised || one.is_intended || one.checks != checks_named("stuck_lock")) return;
+  if (one.outcome != Expected::Outcome::not_exercised || one.is_intended || one.checks != checks_named("stuck_lock"))
+    return;
   const Duration longer = run.trace.end().since_zero() + time_for_waits(scenario, one.checks);
   if (const auto client = client_that_hides_stuck_lock(scenario, run, std::min(longer, limits::duration))) {
     one.outcome = Expected::Outcome::undecided;

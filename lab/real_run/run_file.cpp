@@ -6,13 +6,12 @@
 #include <array>
 #include <charconv>
 #include <filesystem>
-#include <fstream>
 #include <map>
 #include <stdexcept>
 
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
-#include "lab/input/input_log.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/input/plain_text.hpp"
 #include "lab/real_run/fact_rules.hpp"
 #include "lab/real_run/stored_run.hpp"
@@ -321,14 +320,9 @@ class RunFileReader {
 std::string load(const std::string& path, std::string& bytes) {
   std::error_code error;
   if (std::filesystem::is_directory(path, error)) return "is a folder; expected the file real.jsonl in it";
-  note_input(path);
-  std::ifstream in(path, std::ios::binary);
-  if (!in) return std::filesystem::exists(path, error) ? "cannot be read" : "there is no such file";
-  std::array<char, 65536> block{};
-  while (in && bytes.size() <= file_bytes_max) {
-    in.read(block.data(), block.size());
-    bytes.append(block.data(), static_cast<std::size_t>(in.gcount()));
-  }
+  FileBytes read = read_input(path, file_bytes_max + 1);
+  if (read.error) return std::filesystem::exists(path, error) ? "cannot be read" : "there is no such file";
+  bytes = std::move(read.bytes);
   if (bytes.size() > file_bytes_max) return fmt::format("is larger than {} MiB, the limit", file_bytes_max >> 20);
   if (const std::string_view format = measuring::binary_format_of(bytes); !format.empty())
     return fmt::format("is {}", format.substr(0, format.find(';')));

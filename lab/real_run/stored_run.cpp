@@ -1,8 +1,8 @@
 #include "lab/real_run/stored_run.hpp"
 
 #include <filesystem>
-#include <fstream>
 
+#include "lab/input/file_reading.hpp"
 #include "lab/scenario/format/reader.hpp"
 
 namespace lockstep::real {
@@ -13,8 +13,7 @@ std::optional<StoredRun> read_stored_run(const std::string& path) {
   if (values.json)
     return values.json->contains("application_failure") ? std::optional(run_of_saved_failure(*values.json, path))
                                                         : std::nullopt;
-  std::string start(std::size_t{1} << 16, '\0');
-  std::ifstream(path, std::ios::binary).read(start.data(), std::ssize(start));
+  std::string start = read_bytes(path, std::size_t{1} << 16).bytes;
   std::erase_if(start, [](char c) { return c == '\0' || c == ' '; });  // also of UTF-16
   if (start.find("\"real\":true") == std::string::npos) return std::nullopt;
   return read_run_file(path);

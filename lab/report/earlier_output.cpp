@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <fstream>
 #include <iostream>
-#include <sstream>
 
+#include "lab/input/file_reading.hpp"
 #include "lab/input/problem.hpp"
 #include "lab/platform/files.hpp"
 #include "lab/platform/system.hpp"
@@ -26,12 +26,6 @@ fs::path checksum_file_of(const std::string& path) {
   return state.empty() ? state : state / "outputs" / checksum_of(fs::canonical(path, error).string());
 }
 
-std::string content_of(const fs::path& path) {
-  std::ostringstream bytes;
-  bytes << std::ifstream(path, std::ios::binary).rdbuf();
-  return std::move(bytes).str();
-}
-
 bool is_stored_file(const std::string& path) {
   std::error_code error;
   return fs::is_regular_file(path, error) && !platform::is_open_stream(path) && fs::file_size(path, error) > 0;
@@ -49,8 +43,8 @@ void remember_output(const std::string& path, std::string_view content) {
 
 std::optional<std::string> back_up_unless_remembered(const std::string& path, std::string_view content) {
   if (!is_stored_file(path)) return std::nullopt;
-  const std::string old = content_of(path);
-  if (old == content || checksum_of(old) == content_of(checksum_file_of(path))) return std::nullopt;
+  const std::string old = read_bytes(path).bytes;
+  if (old == content || checksum_of(old) == read_bytes(checksum_file_of(path).string()).bytes) return std::nullopt;
   std::error_code error;
   std::string copy;
   for (int number = 1; copy.empty() || exists(fs::symlink_status(copy, error)); ++number)

@@ -4,6 +4,7 @@
 #include <array>
 #include <fstream>
 
+#include "lab/input/file_reading.hpp"
 #include "lab/input/json_text.hpp"
 
 namespace lockstep {
@@ -56,9 +57,7 @@ bool has_all_keys(const std::string& path, std::initializer_list<const char*> ke
 std::string_view noun_of(FileKind kind) { return signatures.at(static_cast<std::size_t>(kind)).noun; }
 
 bool is_of_kind(const std::string& path, FileKind kind) {
-  std::string head(std::size_t{64} << 10, '\0');
-  head.resize(
-      static_cast<std::size_t>(std::ifstream(path, std::ios::binary).read(head.data(), std::ssize(head)).gcount()));
+  const std::string head = read_bytes(path, std::size_t{64} << 10).bytes;
   if (kind == FileKind::text_trace) return has_line_of_trace(head);
   const Signature& signature = signatures.at(static_cast<std::size_t>(kind));
   const auto begins_so = [&head](std::string_view beginning) {

@@ -3,9 +3,8 @@
 #include <fmt/format.h>
 
 #include <filesystem>
-#include <fstream>
-#include <sstream>
 
+#include "lab/input/file_reading.hpp"
 #include "lab/platform/files.hpp"
 #include "sim/kernel/random.hpp"
 
@@ -22,11 +21,8 @@ std::filesystem::path resolved_path(const std::string& path) {
 
 std::optional<std::string> bytes_of_file(const std::string& path) {
   if (std::error_code error; !std::filesystem::is_regular_file(path, error)) return std::nullopt;
-  const std::ifstream input(path, std::ios::binary);
-  if (!input) return std::nullopt;
-  std::ostringstream bytes;
-  bytes << input.rdbuf();
-  return bytes.str();
+  FileBytes read = read_bytes(path);
+  return read.error ? std::nullopt : std::optional(std::move(read.bytes));
 }
 
 std::string fingerprint_of_bytes(std::string_view bytes) {

@@ -1,10 +1,9 @@
 #include "viz/editor/view_link.hpp"
 
 #include <filesystem>
-#include <fstream>
 #include <functional>
 
-#include "lab/input/plain_text.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/scenario/format/catalogue.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/user_lock.hpp"
@@ -51,11 +50,7 @@ Json view_for_link(const ViewFile& view, Json original, const std::string& file,
 std::string link_in(const std::string& argument) {
   std::error_code error;
   if (!std::filesystem::is_regular_file(argument, error)) return has_link(argument) ? argument : "";
-  std::ifstream input(argument, std::ios::binary);
-  std::string text(2 * link_bytes_max, '\0');
-  input.read(text.data(), static_cast<std::streamsize>(text.size()));
-  text.resize(static_cast<std::size_t>(input.gcount()));
-  text = measuring::plain_text(text);
+  const std::string text = read_text(argument, 2 * link_bytes_max).value_or("");
   return has_link(text) && text[text.find_first_not_of(" \t\n")] != '{' ? text : "";
 }
 

@@ -3,13 +3,12 @@
 #include <fmt/format.h>
 
 #include <cstdlib>
-#include <fstream>
 #include <iostream>
-#include <iterator>
 #include <sstream>
 #include <vector>
 
 #include "lab/analysis/index/wording.hpp"
+#include "lab/input/file_reading.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -172,9 +171,8 @@ std::string play_script(Robot& robot, std::string_view text, const std::string& 
 }
 
 std::string play_script_file(Robot& robot, const std::string& file) {
-  std::ifstream in(file, std::ios::binary);
-  if (!in) return fmt::format("{}: cannot be read\n", file);
-  return play_script(robot, std::string(std::istreambuf_iterator<char>(in), {}), file);
+  const std::optional<std::string> text = read_text(file);
+  return text ? play_script(robot, *text, file) : fmt::format("{}: cannot be read\n", file);
 }
 
 }  // namespace lockstep::viz

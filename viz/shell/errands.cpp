@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
-#include <fstream>
 
 #include "lab/analysis/contract/suite.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/real_run/stored_run.hpp"
 #include "lab/input/file_names.hpp"
 #include "lab/input/portable_path.hpp"
@@ -31,10 +31,7 @@ namespace {
 /// The text of a file that may be a view; empty: it is none.
 std::string view_text(const std::string& path) {
   if (path.starts_with("{\"lockstep_view\"")) return path;  // a draft
-  std::ifstream in(path, std::ios::binary);
-  std::string text(std::size_t{4} << 20, '\0');  // it may hold two whole scenarios
-  in.read(text.data(), static_cast<std::streamsize>(text.size()));
-  text.resize(static_cast<std::size_t>(std::max<std::streamsize>(in.gcount(), 0)));
+  const std::string text = read_input(path, std::size_t{4} << 20).bytes;  // it may hold two whole scenarios
   return text.find("\"lockstep_view\"") == std::string::npos ? "" : text;
 }
 

@@ -2,10 +2,9 @@
 
 #include <imgui_internal.h>
 
-#include <fstream>
-#include <sstream>
 #include <utility>
 
+#include "lab/input/file_reading.hpp"
 #include "viz/shell/imgui_compat.hpp"
 
 namespace lockstep::viz {
@@ -38,11 +37,7 @@ bool ExtraGlyphs::find(const FontFiles& files) {
   const std::vector<FallbackFont> fonts = find_fallbacks(std::exchange(requests_, {}), {files.text, files.signs});
   for (const FallbackFont& font : fonts) {
     Source& source = sources_[font.file];
-    if (source.data.empty()) {
-      std::ostringstream bytes;
-      bytes << std::ifstream(font.file, std::ios::binary).rdbuf();
-      source.data = bytes.str();
-    }
+    if (source.data.empty()) source.data = read_bytes(font.file).bytes;
     for (const char16_t character : font.characters)
       source.ranges.insert(source.ranges.end() - 1, 2, ImWchar{character});
   }

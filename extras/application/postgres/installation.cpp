@@ -4,12 +4,12 @@
 #include <fmt/format.h>
 
 #include <cstdlib>
-#include <fstream>
 #include <sstream>
 #include <thread>
 
 #include "extras/spawn/local_socket.hpp"
 #include "extras/spawn/shims.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/report/progress.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/time.hpp"
@@ -41,11 +41,7 @@ fs::path find_binaries() {
 
 }  // namespace
 
-std::string content_of(const fs::path& file) {
-  std::ostringstream content;
-  content << std::ifstream(file).rdbuf();
-  return content.str();
-}
+std::string content_of(const fs::path& file) { return read_bytes(file).bytes; }
 
 void fail_with_log(const std::string& what, const fs::path& folder) {
   const std::string log = content_of(folder / "log");

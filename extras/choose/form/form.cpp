@@ -8,9 +8,9 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <cctype>
 #include <filesystem>
-#include <fstream>
 
 #include "lab/input/file_names.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/input/limits.hpp"
 #include "lab/scenario/format/reader.hpp"
 
@@ -96,10 +96,9 @@ std::string name_of_file(const std::string& path) { return std::filesystem::path
 
 /// Pauses, if it is a log or a metric of pauses, or its name or header says so.
 std::string key_for_file(const std::string& path) {
-  std::string head(std::size_t{4} << 20, '\0');
-  std::ifstream input(path, std::ios::binary);
-  input.read(head.data(), static_cast<std::streamsize>(head.size()));
-  head.resize(input ? head.rfind('\n') + 1 : static_cast<std::size_t>(input.gcount()));
+  constexpr std::size_t head_bytes = std::size_t{4} << 20;
+  std::string head = read_bytes(path, head_bytes).bytes;
+  if (head.size() == head_bytes) head.resize(head.rfind('\n') + 1);
   const std::string words = name_of_file(path) + " " + head.substr(0, std::min<std::size_t>(head.find('\n'), 500));
   if (boost::istarts_with(words, "gc") || boost::icontains(words, "pause")) return "pause";
   const MeasurementsResult pauses = read_measurements_text(head, path, {.wanted = Measured::pauses});

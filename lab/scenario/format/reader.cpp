@@ -9,7 +9,7 @@
 #include <system_error>
 
 #include "algorithms/command/child/lock_command.hpp"
-#include "lab/input/input_log.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/platform/files.hpp"
 #include "lab/scenario/format/choice_streams.hpp"
 #include "lab/scenario/format/experiment_keys.hpp"
@@ -214,20 +214,9 @@ FileText text_of_file(const std::string& path) {
       return refused(at_most(limits::scenario_bytes), std::to_string(size) + " bytes");
     }
   }
-  note_input(path);
-  errno = 0;
-  std::FILE* input = std::fopen(path.c_str(), "rb");
-  if (input == nullptr)
-    return refused(std::string(a_scenario_file), std::string("one that cannot be read (") + std::strerror(errno) + ")");
-  std::string text(limits::scenario_bytes + 1, '\0');
-  const std::size_t size = std::fread(text.data(), 1, text.size(), input);
-  const bool broken = std::ferror(input) != 0;
-  const int reason = errno;
-  std::fclose(input);
-  if (broken)
-    return refused(std::string(a_scenario_file), std::string("one that cannot be read (") + std::strerror(reason) + ")");
-  text.resize(size);
-  return {std::move(text), {}};
+  FileBytes read = read_input(path, limits::scenario_bytes + 1);
+  if (read.error) return refused(std::string(a_scenario_file), "one that cannot be read (" + read.error.message() + ")");
+  return {std::move(read.bytes), {}};
 }
 
 }  // namespace

@@ -1,13 +1,11 @@
 #include "lab/scenario/format/user_lock.hpp"
 
 #include <filesystem>
-#include <fstream>
 
 #include "algorithms/command/child/lock_command.hpp"
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
-#include "lab/input/input_log.hpp"
-#include "lab/input/plain_text.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/input/portable_path.hpp"
 #include "lab/scenario/format/json_cursor.hpp"
 #include "lab/scenario/format/lua_file_name.hpp"
@@ -26,13 +24,7 @@ std::optional<std::string> text_of_lua_file(const Json& lua, const std::string& 
       std::filesystem::path(base_directory) / portable_path(base_directory, lua.get<std::string>());
   std::error_code error;
   if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
-  note_input(path.string());
-  std::ifstream input(path, std::ios::binary);
-  if (!input) return std::nullopt;
-  std::string bytes(2 * LuaSource::bytes_max + 4, '\0');  // enough to see that it is too long, also in UTF-16
-  input.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
-  bytes.resize(static_cast<std::size_t>(input.gcount()));
-  return measuring::plain_text(bytes);
+  return read_text(path.string(), 2 * LuaSource::bytes_max + 4);  // enough to see that it is too long, also in UTF-16
 }
 
 std::optional<LuaSource> read_lua_source(const Json& algorithm, const std::string& pointer,

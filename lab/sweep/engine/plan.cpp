@@ -3,9 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <fstream>
-#include <sstream>
 
+#include "lab/input/file_reading.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/input/units.hpp"
 #include "lab/scenario/format/vocabulary.hpp"
@@ -18,12 +17,7 @@
 namespace lockstep {
 namespace {
 
-std::uint64_t hash_of_file(const std::string& path) {
-  std::ifstream file(path, std::ios::binary);
-  std::ostringstream content;
-  content << file.rdbuf();
-  return random::hash(content.str());
-}
+std::uint64_t hash_of_file(const std::string& path) { return random::hash(read_bytes(path).bytes); }
 
 /// Every {"empirical": {"file": ..}} in it adds the bytes of that file to the hash.
 void add_measured_files(const Json& json, const std::string& base_directory, std::uint64_t& hash) {

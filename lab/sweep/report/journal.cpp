@@ -6,10 +6,8 @@
 
 #include <cerrno>
 #include <cstring>
-#include <fstream>
-#include <sstream>
 
-#include "lab/input/input_log.hpp"
+#include "lab/input/file_reading.hpp"
 #include "sim/kernel/random.hpp"
 #include "lab/platform/files.hpp"
 #include "lab/scenario/format/reader.hpp"
@@ -156,15 +154,10 @@ ReadJournal read_journal(const std::string& path) {
     return {std::nullopt, "cannot read the journal " + quote_path(path) + ": " + why()};
   }
   if (!S_ISREG(status.st_mode)) return {std::nullopt, "the journal " + quote_path(path) + " is not a regular file"};
-  note_input(path);
-  std::ifstream file(path, std::ios::binary);
-  std::ostringstream buffer;
-  buffer << file.rdbuf();
-  if (!file) {
-    if (status.st_size == 0) return {content, ""};
-    return {std::nullopt, "cannot read the journal " + quote_path(path)};
-  }
-  const std::string text = buffer.str();
+  const FileBytes read = read_input(path);
+  if (status.st_size == 0) return {content, ""};
+  if (read.error) return {std::nullopt, "cannot read the journal " + quote_path(path)};
+  const std::string& text = read.bytes;
 
   const auto fail = [&path](std::size_t line, std::string_view what) {
     return ReadJournal{std::nullopt, fmt::format("{}, line {}: {}; the journal cannot be used", quote_path(path), line, what)};

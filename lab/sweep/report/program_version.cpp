@@ -1,8 +1,7 @@
 #include "lab/sweep/report/program_version.hpp"
 
-#include <fstream>
-#include <sstream>
 
+#include "lab/input/file_reading.hpp"
 #include "sim/kernel/random.hpp"
 #include "lab/sweep/report/source_fingerprint.hpp"
 #include "sim/trace/trace.hpp"
@@ -14,9 +13,7 @@ std::string added_file;
 
 std::string hash_of_added_file() {
   if (added_file.empty()) return "";
-  std::ostringstream content;
-  content << std::ifstream(added_file, std::ios::binary).rdbuf();
-  return "." + to_hex(random::hash(content.str()));
+  return "." + to_hex(random::hash(read_bytes(added_file).bytes));
 }
 
 }  // namespace

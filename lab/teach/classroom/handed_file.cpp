@@ -8,8 +8,8 @@
 #include <boost/algorithm/string/predicate.hpp>
 #include <boost/algorithm/string/trim.hpp>
 #include <filesystem>
-#include <fstream>
 
+#include "lab/input/file_reading.hpp"
 #include "lab/input/limits.hpp"
 #include "lab/input/plain_text.hpp"
 
@@ -29,10 +29,8 @@ std::string text_of(const HandedFile& file) {
   std::string bytes = file.bytes.value_or("");
   std::error_code error;
   if (!file.bytes && std::filesystem::is_regular_file(std::filesystem::symlink_status(file.path, error)) &&
-      std::filesystem::file_size(file.path, error) <= limits::scenario_bytes) {
-    std::ifstream input(file.path, std::ios::binary);
-    bytes.assign(std::istreambuf_iterator<char>(input), {});
-  }
+      std::filesystem::file_size(file.path, error) <= limits::scenario_bytes)
+    bytes = read_input(file.path).bytes;
   return boost::trim_copy(measuring::plain_text(bytes));
 }
 

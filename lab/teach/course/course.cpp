@@ -1,10 +1,10 @@
 #include "lab/teach/course/course.hpp"
 
 #include <filesystem>
-#include <fstream>
 #include <set>
 
 #include "algorithms/user/user_locks.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/input/limits.hpp"
 #include "lab/input/plain_text.hpp"
 #include "lab/scenario/format/reader.hpp"
@@ -93,10 +93,7 @@ class CourseReader {
   }
 
   std::string statement_in(const fs::path& file) {
-    std::ifstream input(file, std::ios::binary);
-    std::string bytes(limits::scenario_bytes + 1, '\0');
-    input.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
-    bytes.resize(static_cast<std::size_t>(input.gcount()));
+    const std::string bytes = read_input(file.string(), limits::scenario_bytes + 1).bytes;
     if (bytes.empty() || bytes.size() > limits::scenario_bytes)
       report(file, {{"", "", "is missing, empty or larger than 1 MiB; it is the assignment's statement", ""}});
     return measuring::plain_text(bytes);

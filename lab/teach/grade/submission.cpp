@@ -2,11 +2,11 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
 #include <map>
 #include <set>
 
 #include "lab/input/file_names.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/input/limits.hpp"
 #include "lab/input/plain_text.hpp"
 #include "lab/scenario/format/reader.hpp"
@@ -139,12 +139,8 @@ Submission read_submission(const Exercise& exercise, const std::string& path) {
   if (fs::is_symlink(status)) return unreadable("a symbolic link, which is not followed");
   if (fs::is_directory(status)) return unreadable("an empty or unreadable folder");
   if (!fs::is_regular_file(status)) return unreadable("not a regular file");
-  std::ifstream input(path, std::ios::binary);
-  std::string bytes(limits::scenario_bytes + 1, '\0');
-  input.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
-  if (!input.is_open() || input.bad()) return unreadable("the file cannot be read");
-  bytes.resize(static_cast<std::size_t>(input.gcount()));
-  return submission_from_text(exercise, bytes, path);
+  const FileBytes read = read_input(path, limits::scenario_bytes + 1);
+  return read.error ? unreadable("the file cannot be read") : submission_from_text(exercise, read.bytes, path);
 }
 
 Submission submission_from_values(const Exercise& exercise, Json values, const std::string& file_name) {
