@@ -154,10 +154,10 @@ ReadJournal read_journal(const std::string& path) {
     return {std::nullopt, "cannot read the journal " + quote_path(path) + ": " + why()};
   }
   if (!S_ISREG(status.st_mode)) return {std::nullopt, "the journal " + quote_path(path) + " is not a regular file"};
-  const FileBytes read = read_input(path);
+  const FileBytes file = read_input(path);
   if (status.st_size == 0) return {content, ""};
-  if (read.error) return {std::nullopt, "cannot read the journal " + quote_path(path)};
-  const std::string& text = read.bytes;
+  if (file.error) return {std::nullopt, "cannot read the journal " + quote_path(path)};
+  const std::string& text = file.bytes;
 
   const auto fail = [&path](std::size_t line, std::string_view what) {
     return ReadJournal{std::nullopt, fmt::format("{}, line {}: {}; the journal cannot be used", quote_path(path), line, what)};
