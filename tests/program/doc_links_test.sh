@@ -25,6 +25,9 @@ for page in $(pages) $(other_pages); do
   prose "$source_folder/$page" | grep -o '\]([^) ]*)' | sed 's/^..//; s/.$//' | while IFS= read -r link; do
     case $link in
       *://* | mailto:*) continue ;;
+      ../../extras/*) has_extras || continue ;;
+    esac
+    case $link in
       '#'*) target=$source_folder/$page ;;
       *)
         target=$(dirname "$source_folder/$page")/${link%%#*}

@@ -20,9 +20,10 @@ suggests 0 " lockstep export" run overrun
 suggests 1 " lockstep explore" shrink fencing --check foreign_release
 suggests 0 " lockstep run" sweep gc-pauses --runs 20 --jobs 1
 suggests 1 " lockstep explain" explore "$share/lockstep/docs/examples/two-workers.json" --faults pause --max-faults 1 --first --out found
-if grep -rnE '^[^/]*"([^"]*[^`"])?\./lockstep' "$source_folder/lab" "$source_folder/viz" "$source_folder/cli" "$source_folder/extras" --include='*.?pp' |
+if grep -srnE '^[^/]*"([^"]*[^`"])?\./lockstep' "$source_folder/lab" "$source_folder/viz" "$source_folder/cli" "$source_folder/extras" --include='*.?pp' |
   grep -v 'program_name\.cpp\|manual_page\.cpp'; then fail "use program_name()"; fi
 
+! has_extras || step test -d "$share/lockstep/extras"
 step sh "$here/doc_links_test.sh" "$lockstep" "$share/lockstep"
 says "$share/lockstep/README.md" '$ lockstep run redlock-pause-after-check'
 grep -rhoE '\./lockstep [a-z-]+' "$share/lockstep" --include='*.md' --exclude=installing.md --exclude=CONTRIBUTING.md |

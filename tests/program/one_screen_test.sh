@@ -53,8 +53,10 @@ fits explain orphan-key --timing fixed
 says out "A wait counts only above 5s"
 fits explain get-then-del --timing fixed
 says out "breaks the obligation ownership"
-fits choose --lock redisson --symptom stuck
-says out " 3. "
+if has_extras; then
+  fits choose --lock redisson --symptom stuck
+  says out " 3. "
+fi
 
 cp "$source_folder/docs/examples/two-workers.json" .
 fits explore two-workers.json --faults pause --max-faults 1 --timing fixed --out found
@@ -69,6 +71,9 @@ says out '"first_violation":null'
 
 # Each of these takes seconds.
 if is_quick; then exit; fi
+fits explain redlock-pause-after-check --with '/algorithm/fencing=true; /storage/checks_fencing_token=true' --check 'two holders'
+says out "At another timing the data is corrupted"
+has_extras || exit 0
 fits choose --ttl 30s --takes 2s..40s --jobs 20/min
 says out "SET key token NX PX 120000"
 # A condition of good news is in the short answer too.
@@ -84,5 +89,3 @@ says guesses polls
 ! grep -q -- --polls out || fail "a guess that does not matter"
 fits choose --shape hot-key --jobs 5000rps --takes 5-20ms --ttl 3s --clients 3
 says out "Price   A crashed holder"
-fits explain redlock-pause-after-check --with '/algorithm/fencing=true; /storage/checks_fencing_token=true' --check 'two holders'
-says out "At another timing the data is corrupted"

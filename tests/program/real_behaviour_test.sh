@@ -185,6 +185,7 @@ explained sigterm.json --with /faults/0/for=20s --budget 1ms
 says err "The time budget of 1ms ended the experiments"
 
 # choose takes ordinary questions.
+has_extras || exit 0
 chosen() {
   status 0 "$lockstep" choose --budget 1ms "$@"
   tr -s ' \n' ' ' <out >text

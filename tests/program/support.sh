@@ -57,6 +57,7 @@ within_a_minute() {
 }
 
 # ./lockstep test without --all asks for smaller inputs.
+has_extras() { [ -d "$source_folder/extras" ]; }
 is_quick() { [ "${LOCKSTEP_QUICK:-}" = 1 ]; }
 quick_or_full() { if is_quick; then echo "$1"; else echo "$2"; fi; }
 

@@ -23,13 +23,14 @@ TEST_CASE("a source that uses fmt::join includes its header", "[tidy]") {
 
   const std::filesystem::path root = LOCKSTEP_SOURCE_DIR;
   for (const char* folder : {"sim", "algorithms", "lab", "viz", "extras", "cli", "include", "tests", "examples/cpp"})
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder)) {
-      const std::string file = entry.path().lexically_relative(root).generic_string();
-      if (!file.ends_with(".cpp") && !file.ends_with(".hpp")) continue;
-      std::ifstream input(entry.path());
-      if (lacks_fmt_ranges(std::string(std::istreambuf_iterator<char>(input), {})))
-        FAIL_CHECK(file << " uses fmt::join; add #include <fmt/ranges.h>");
-    }
+    if (exists(root / folder))
+      for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder)) {
+        const std::string file = entry.path().lexically_relative(root).generic_string();
+        if (!file.ends_with(".cpp") && !file.ends_with(".hpp")) continue;
+        std::ifstream input(entry.path());
+        if (lacks_fmt_ranges(std::string(std::istreambuf_iterator<char>(input), {})))
+          FAIL_CHECK(file << " uses fmt::join; add #include <fmt/ranges.h>");
+      }
 }
 
 }  // namespace lockstep::tidy

@@ -41,6 +41,8 @@ TEST_CASE("the start screen plays two clients, and leads on") {
     CHECK(user.app().course().session()->is_at_task());
   }
   SECTION("the form") {
+    REQUIRE((user.find("start/choose") != nullptr) == has_advice());
+    if (!has_advice()) return;
     click_each(user, {"start/choose"});
     CHECK(user.find("choose/ask") != nullptr);
   }

@@ -101,6 +101,7 @@ TEST_CASE("keyboard: a dialog keeps the focus, Enter presses only that, and Tab 
   user.tab_to("filter");
   ImGui::GetIO().AddInputCharactersUTF8("bob");
   user.frames(2);
+  if (!has_advice()) return;
   user.choose("choose");
   CHECK(user.model().filter == "bob");
   user.choose("choose/example");
@@ -118,6 +119,7 @@ TEST_CASE("keyboard: whatever answers to the pointer is a stop of Tab") {
   int count = 0;
   for (const char* action :
        {"panel.lab", "panel.verdicts", "schedule.toggle", "experiment.open", "choose.open", "start.open"}) {
+    if (action == std::string_view("choose.open") && !has_advice()) continue;
     user.act(action);
     const Marks marks = user.app().marks();
     std::set<std::string> names;

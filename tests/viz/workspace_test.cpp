@@ -11,6 +11,7 @@ TEST_CASE("workspace: every screen has the same toolbar, and Home leads to the f
   const std::map<std::string, Control> first = user.app().marks().all();
   for (const char* action : {"present.toggle", "schedule.toggle", "experiment.open", "compare.seed", "course.open",
                              "choose.open", "start.open"}) {
+    if (action == std::string_view("choose.open") && !has_advice()) continue;
     user.open("lecture.json");
     CHECK(user.shows("timeline"));
     user.act(action);
