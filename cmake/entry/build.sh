@@ -27,7 +27,7 @@ up_to_date() {
 
 # cmake compiles the sources of this list outside their units. Many changes at once come from git, and empty it.
 note_edits() {
-  [ $preset = quick ] && [ -e "$build/.started" ] || return 0
+  [ "$preset" = quick ] && [ -e "$build/.started" ] || return 0
   list=$build/edited-sources.txt
   # shellcheck disable=SC2046 # the names of sources have no blanks
   set -- $(cd "$root" && find sim algorithms lab viz extras cli tests -name '*.cpp' -newer "$build/.started" 2>/dev/null)
@@ -95,14 +95,14 @@ enter_build_folder() {
 }
 
 leave_build_folder() {
-  ln -sfn $preset/bin "$root/build/bin"
+  ln -sfn "$preset/bin" "$root/build/bin"
   if has flock; then exec 9>&-; fi
 }
 
 # Presets belong to the folder that cmake is called in. Options that fail are not kept, or every later build would fail.
 configure() {
   cache=$(cat "$build/CMakeCache.txt" 2>/dev/null || true)
-  (cd "$root" && cmake --preset $preset "$@") && return
+  (cd "$root" && cmake --preset "$preset" "$@") && return
   rm -f "$build/CMakeCache.txt" "$build/build.ninja"
   [ -z "$cache" ] || printf '%s\n' "$cache" >"$build/CMakeCache.txt"
   return 1

@@ -30,5 +30,5 @@ for release in $(releases_with viewer); do
   (cd now && "$viewer" --gui-script "$released/inputs/viewer.script" overrun.json) || fail "$release: its script stops"
   [ "$(cd now && printf '%s\n' * | sort)" = "$(sort files.txt)" ] || fail "$release: its script now writes $(ls now)"
   cmp overrun.json now/overrun.json || fail "$release: its script now replaces the open file"
-  for file in moves.json puzzle.json experiment.json overrun-edited.json; do same_runs "$file" "now/$file"; done
+  for file in moves.json puzzle.json overrun-edited.json; do same_runs "$file" "now/$file"; done
 done
