@@ -99,4 +99,4 @@ sed -i 's/"title": "/&Mine: /' own/small.json
 status 0 "$lockstep" shrink overrun --out own/small.json
 says own/small.json.~1~ 'Mine: '
 status 0 "$lockstep" run own --strict
-[ "$(ls own | wc -l)" -eq 5 ] || fail "needless copies: $(ls own)"
+[ "$(find own -type f | wc -l)" -eq 5 ] || fail "needless copies: $(ls own)"
