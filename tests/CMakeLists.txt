@@ -50,6 +50,8 @@ lockstep_tests(api LINKS lockstep_lockstep lockstep_other_commands)
 # For the linter. scripts/library_test.sh builds these against an installation.
 add_library(cpp_examples OBJECT EXCLUDE_FROM_ALL ../examples/cpp/lock_test.cpp ../examples/cpp/main.cpp)
 target_link_libraries(cpp_examples PRIVATE lockstep_lockstep Catch2::Catch2)
+add_library(consumer_example OBJECT EXCLUDE_FROM_ALL program/consumer/main.cpp)
+target_link_libraries(consumer_example PRIVATE lockstep_lockstep)
 lockstep_tests(user_locks FOLDERS algorithms/user LINKS lockstep_search)
 lockstep_tests(tidy)
 lockstep_tests(steady_state LINKS lockstep_scenario)

@@ -14,7 +14,7 @@
 namespace lockstep::application {
 
 namespace postgres {
-class Installation;
+class Installation;  // NOLINT(bugprone-forward-declaration-namespace): another class has that name
 class Snapshot;
 }  // namespace postgres
 
