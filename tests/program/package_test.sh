@@ -19,12 +19,12 @@ if grep -E -- '-dev|cmake|g\+\+|pkg-config' out; then fail "the main package nee
 {
   find root/usr/* -maxdepth 0 ! -name bin ! -name lib ! -name share
   find root/usr/lib -type f ! -name 'lockstep-*.so'
-  find root/usr/bin -type f ! -name lockstep ! -name lockstep-viz
+  find root/usr/bin -type f ! -name lockstep ! -name lockstep-viz ! -name lockstep-real
   find root -name node_modules -o -name __pycache__ -o -name pyvenv.cfg
 } >litter
 is_empty litter
 [ -n "$(find root/usr/lib -name lockstep-clock.so)" ] || fail "the package lacks the clock shim of confirm"
-has share/doc/lockstep/manual/guides/library.md share/lockstep/examples/cpp/main.cpp share/man/man1/lockstep.1.gz \
+has bin/lockstep-real share/doc/lockstep/manual/guides/library.md share/lockstep/examples/cpp/main.cpp share/man/man1/lockstep.1.gz \
   share/bash-completion/completions/lockstep share/zsh/vendor-completions/_lockstep share/lockstep/examples/node/.npmrc \
   share/lockstep/adapters/node/package.json share/lockstep/adapters/python/pyproject.toml share/lockstep/adapters/go/go.mod
 
