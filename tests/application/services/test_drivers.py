@@ -100,7 +100,7 @@ def test_pool_that_opens_at_import(sim):
     count("CREATE TABLE t (n int)")
     sim.processes(lambda: [count("INSERT INTO t VALUES (1)") for _ in range(5)])
     sim.at_end(lambda: count("TABLE t") == 5)
-    assert sim.explore("", max_runs=2, caveats=["untried_races"]).runs == 2
+    assert sim.explore("", max_runs=2).runs == 2
 
 
 def test_async_pool_of_the_test(sim, another):
@@ -117,7 +117,7 @@ def test_async_pool_of_the_test(sim, another):
         sim = another()
         sim.processes(count, "INSERT INTO t VALUES (1)", count=2)
         sim.at_end(check)
-        return sim.explore("", max_runs=2).runs
+        return sim.explore("", max_runs=2, caveats=["untried_races"]).runs
 
     async def on_the_same_loop():
         await count("CREATE TABLE t (n int)")
