@@ -26,7 +26,7 @@
 #include "viz/rerun/lessons.hpp"
 #include "viz/shell/panels.hpp"
 #include "viz/panels/story_desk.hpp"
-#include "viz/shell/actions.hpp"
+#include "viz/shell/action_list.hpp"
 #include "viz/shell/present_view.hpp"
 #include "viz/shell/advice_page.hpp"
 #ifdef LOCKSTEP_HAS_CHOOSE

@@ -51,8 +51,8 @@ inline void enter_authors_folder(const std::string& lecture = lecture_text) {
 class Author : public Viewer {
  public:
   explicit Author(const std::string& file = "lecture.json") : Viewer("", 1366, 768) {
-    model().catalogue = LOCKSTEP_SOURCE_DIR "/scenarios";
-    model().course = LOCKSTEP_SOURCE_DIR "/courses/locks";
+    model().host.catalogue = LOCKSTEP_SOURCE_DIR "/scenarios";
+    model().host.course = LOCKSTEP_SOURCE_DIR "/courses/locks";
     session().keep_state_in(artefact("work/state"));
     file.empty() ? act("start.open") : open(file);
   }

@@ -34,7 +34,7 @@ TEST_CASE("teacher: Save includes the name that is being typed") {
   user.frames(2);
   user.key("Ctrl+S");
   CHECK(Json::parse(on_disk("lecture.json")) == Json::parse(with_replaced(lecture_text, "bob", "Ben")));
-  CHECK_FALSE(user.model().has_unsaved_edits);
+  CHECK_FALSE(user.model().edited.has_unsaved_edits);
 }
 
 TEST_CASE("teacher: the faults of servers outlast a lock that has fewer, which warns of them") {
@@ -125,11 +125,11 @@ TEST_CASE("teacher: a failing run is saved as a puzzle, which a student solves")
   user.act("cursor.set", "1s");
   user.tap("by-hand/pause/alice");
   user.save_png(artefact("puzzle.png"));
-  CHECK_FALSE(user.model().is_puzzle_solved);
+  CHECK_FALSE(user.model().by_hand.is_puzzle_solved);
   for (int i = 0; i < 3; ++i) user.act("schedule.last");
   user.tap("by-hand/resume/alice");
   for (int i = 0; i < 3; ++i) user.act("schedule.last");
-  CHECK(user.model().is_puzzle_solved);
+  CHECK(user.model().by_hand.is_puzzle_solved);
 }
 
 }  // namespace lockstep::viz

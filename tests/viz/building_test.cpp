@@ -16,7 +16,7 @@ using Catch::Matchers::ContainsSubstring;
 class MouseUser : public Viewer {
  public:
   MouseUser() : Viewer("", 1366, 760) {  // a window on a screen of 1366x800
-    model().catalogue = LOCKSTEP_SOURCE_DIR "/scenarios";
+    model().host.catalogue = LOCKSTEP_SOURCE_DIR "/scenarios";
     act("start.open");
     tap({"start/build", "editor/add-client"});
   }
@@ -26,7 +26,7 @@ class MouseUser : public Viewer {
     INFO(control);
     REQUIRE(shows(control));
     const Area found = app().marks().find(control)->area;
-    CHECK(found.bottom <= (model().is_presenting ? 760.0F : 734.0F));  // above the bottom line
+    CHECK(found.bottom <= (model().screens.is_presenting() ? 760.0F : 734.0F));  // above the bottom line
     return found;
   }
   void act(const std::string& action, const std::string& argument = "") {
@@ -224,7 +224,7 @@ TEST_CASE("a saved file keeps its name, also as a draft, and discarded edits are
   CHECK(title_of(user.model()) == "my-race");
   user.open(file);
   user.tap({"editor/fencing/writes", "menu", "save-as"});
-  CHECK(user.model().palette_text == file);
+  CHECK(user.model().palette.text == file);
   user.save_png(artefact("built-save.png"));
   user.tap({"palette/cancel"});
   user.act("start.open");
@@ -233,7 +233,7 @@ TEST_CASE("a saved file keeps its name, also as a draft, and discarded edits are
   CHECK(title_of(user.model()) == "my-race (edited)");
   CHECK(user.scenario().algorithm.fencing);
   user.tap({"new", "palette/Discard my edits"});
-  CHECK(user.model().earlier_drafts.empty());
+  CHECK(user.model().drafts.earlier.empty());
 }
 
 TEST_CASE("a screen has one Undo, one Save and one switch for fencing, and no option without an effect") {

@@ -23,10 +23,10 @@ struct Scheduler : Viewer {
                         words = one.substr(std::min(control.size() + 1, one.size()));
       int tries = 0;
       do {
-        CAPTURE(one, model().sentence);
+        CAPTURE(one, model().by_hand.sentence);
         REQUIRE(++tries < 12);
         tap(control.starts_with("stage/") ? control : "by-hand/" + control);
-      } while (model().sentence.find(words) == std::string::npos);
+      } while (model().by_hand.sentence.find(words) == std::string::npos);
     }
   }
   void tap(const std::string& control) {
@@ -58,7 +58,7 @@ TEST_CASE("each puzzle is solved by clicks, graded, and fixed", "[viz]") {
   const course::Course course = course::read_course(folder).course.value();
   std::filesystem::remove_all(state);
   Scheduler student;
-  student.model().course = folder;
+  student.model().host.course = folder;
   student.session().keep_state_in(state);
   REQUIRE(student.perform("course.open"));
   student.settle();
@@ -73,7 +73,7 @@ TEST_CASE("each puzzle is solved by clicks, graded, and fixed", "[viz]") {
       for (std::size_t i = 0; i < puzzle->fixes.size(); ++i) {
         if (puzzle->fixes[i].is_right != is_right) continue;
         student.tap(fmt::format("puzzle/fix/{}", i + 1));
-        CHECK(student.model().is_puzzle_solved == is_right);
+        CHECK(student.model().by_hand.is_puzzle_solved == is_right);
         const std::vector<TrueTime>& begins = student.model().recording->run.fault_begins;
         CHECK((!begins.empty() && std::count(begins.begin(), begins.end(), TrueTime::max()) == 0));
       }
@@ -89,7 +89,7 @@ TEST_CASE("each puzzle is solved by clicks, graded, and fixed", "[viz]") {
     }
     student.tap("puzzle/onward");
   }
-  CHECK(student.model().shows_course);
+  CHECK(student.model().screens.shows_course());
   CHECK(read_values_of_file(state + "/progress-v1.json").json.value().size() == puzzle_solutions.size());
 }
 
@@ -99,7 +99,7 @@ TEST_CASE("a quorum's requests are handled together or singly, and Undo returns 
   user.tap("by-hand");
   const std::uint64_t calm = user.model().trace().digest();
   user.play("hold/alice>A,B,C,D,E; singly; deliver/alice>C");
-  CHECK(user.model().sentence.starts_with("On C, alice's SET NX PX creates the key"));
+  CHECK(user.model().by_hand.sentence.starts_with("On C, alice's SET NX PX creates the key"));
   user.play("advance:alice's SET NX PX to A, B, D and E times out.");
   user.save_png(artefact("by-hand-quorum.png"));
   user.tap("undo");
@@ -107,7 +107,7 @@ TEST_CASE("a quorum's requests are handled together or singly, and Undo returns 
   CHECK(user.model().trace().digest() == calm);
   CHECK(user.model().cursor.at == TrueTime());
   user.play("deliver/alice>E");
-  CHECK(user.model().sentence.starts_with("On E, alice's"));
+  CHECK(user.model().by_hand.sentence.starts_with("On E, alice's"));
   user.play("restart; drop/alice>A; next:SET NX PX to A is sent again");
 }
 

@@ -21,8 +21,8 @@ void click_each(Viewer& viewer, std::initializer_list<const char*> controls) {
 
 struct Newcomer : Viewer {
   Newcomer() : Viewer("") {
-    model().catalogue = LOCKSTEP_SOURCE_DIR "/scenarios";
-    model().course = LOCKSTEP_SOURCE_DIR "/courses/locks";
+    model().host.catalogue = LOCKSTEP_SOURCE_DIR "/scenarios";
+    model().host.course = LOCKSTEP_SOURCE_DIR "/courses/locks";
     REQUIRE(perform("start.open"));
     settle();
   }
@@ -49,7 +49,7 @@ TEST_CASE("the start screen plays two clients, and leads on") {
   SECTION("a lock in Lua") {
     click_each(user, {"start/test"});
     user.settle();
-    CHECK_THAT(user.model().edits, ContainsSubstring("lua", Catch::CaseSensitive::No));
+    CHECK_THAT(user.model().edited.edits, ContainsSubstring("lua", Catch::CaseSensitive::No));
   }
 }
 
@@ -76,7 +76,7 @@ TEST_CASE("a slider is compared with its value before the drag, and takes a type
   viewer.frames(3);
   viewer.press("Enter");
   viewer.settle();
-  CHECK_THAT(viewer.model().edits, ContainsSubstring("12.5") || ContainsSubstring("12500ms"));
+  CHECK_THAT(viewer.model().edited.edits, ContainsSubstring("12.5") || ContainsSubstring("12500ms"));
 }
 
 TEST_CASE("a click restarts one of three servers that crashed together") {
@@ -109,7 +109,7 @@ TEST_CASE("the stage names an outage, stops at a cause, and keeps Esc for its me
     REQUIRE(viewer.find("hand/crash") != nullptr);
     viewer.press("Esc");
     viewer.frames(2);
-    CHECK(viewer.model().is_presenting);
+    CHECK(viewer.model().screens.is_presenting());
     CHECK(viewer.app().marks().find("hand/crash") == nullptr);
   }
 }

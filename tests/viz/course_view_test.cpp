@@ -13,8 +13,8 @@ using CourseTest = course::Session::Test;
 
 struct Learner : Viewer {
   explicit Learner(const std::string& state, int width = 1366, int height = 768) : Viewer("", width, height) {
-    model().catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
-    model().course = std::string(LOCKSTEP_SOURCE_DIR) + "/courses/locks";
+    model().host.catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
+    model().host.course = std::string(LOCKSTEP_SOURCE_DIR) + "/courses/locks";
     session().keep_state_in(state);
   }
   const course::Session& lesson() {
@@ -81,7 +81,7 @@ TEST_CASE("lesson mode: by keyboard alone in a narrow window, and again after a 
 
   REQUIRE(student.click("course/viewer"));
   student.settle();
-  CHECK_FALSE(student.model().shows_course);
+  CHECK_FALSE(student.model().screens.shows_course());
   CHECK(student.model().recording->scenario.algorithm.ttl == std::chrono::seconds(5));
   student.take_course();
   CHECK(student.lesson().is_at_task());
@@ -152,7 +152,7 @@ TEST_CASE("a narrow window has every button and tab of a wide one, none over ano
       const Control* const control = narrow.find(name);
       REQUIRE(control != nullptr);
       CHECK(control->area.right <= static_cast<float>(width));
-      if (!narrow.model().menu.empty()) continue;  // which lies over the rest
+      if (narrow.model().has_menu()) continue;  // which lies over the rest
       CHECK(std::none_of(areas.begin(), areas.end(), [&](const Area& other) { return other.overlaps(control->area); }));
       areas.push_back(control->area);
     }

@@ -52,7 +52,7 @@ TEST_CASE("documents: Save changes only the edit in the open file, and keeps its
   CHECK(fs::status("lecture.json").permissions() == mode);
   CHECK(title_of(user.model()) == "Week 5: the paused holder");
   user.act("lab.undo");
-  CHECK(user.model().has_unsaved_edits);
+  CHECK(user.model().edited.has_unsaved_edits);
   user.tap("save");
   CHECK(on_disk("lecture.json") == text);
   CHECK(title_of(user.model()) == "Week 5: the paused holder");
@@ -94,7 +94,7 @@ TEST_CASE("documents: a view from another machine finds its scenario") {
     CAPTURE(named);
     put_on_disk("sent.view.json", Json{{"lockstep_view", 1}, {"scenario", named}}.dump());
     Author user;
-    user.model().catalogue = LOCKSTEP_SOURCE_DIR "/scenarios";
+    user.model().host.catalogue = LOCKSTEP_SOURCE_DIR "/scenarios";
     user.open("sent.view.json");
     REQUIRE(user.model().status == Status::showing);
     CHECK(user.scenario().name == found);
@@ -107,7 +107,7 @@ TEST_CASE("documents: the other forms of Save as take the name that was typed") 
   for (const auto& [typed, written] :
        {std::pair("for class.SVG", "for class.SVG"), {"week 5", "week 5.svg"}, {"copy.json", "lecture.svg"}}) {
     user.act("scenario.save-as");
-    user.model().open_palette("lab.save", typed);
+    user.model().open_palette(&action::save, typed);
     user.settle();
     user.tap("lab/save-svg");
     CHECK(on_disk(written).find("<svg") != std::string::npos);
@@ -157,7 +157,7 @@ TEST_CASE("documents: a shipped scenario asks for a name, and before replacing a
   put_on_disk("shipped/week.json", lecture_text);
   put_on_disk("week-edited.json", "earlier");
   Author user;
-  user.model().catalogue = "shipped";
+  user.model().host.catalogue = "shipped";
   user.open("shipped/week.json");
   user.set_ttl("7s");
   user.key("Ctrl+S");
@@ -276,7 +276,7 @@ TEST_CASE("documents: a save that fails half way leaves the file whole, and its 
     CHECK(on_disk("lecture.json") == lecture_text);
     CHECK(user.shows("failure/save-as"));
     CHECK(probe(user, "write-error").value_or("").ends_with("lecture.json: File too large."));
-    CHECK(user.model().has_unsaved_edits);
+    CHECK(user.model().edited.has_unsaved_edits);
     user.key("Ctrl+S");
     CHECK_FALSE(user.shows("failure/close"));
     CHECK(values_on_disk(has_hard_link ? "same.json" : "lecture.json")["clients"].size() == 3);
@@ -297,7 +297,7 @@ TEST_CASE("documents: New goes on after saving first, but not after that was can
   CHECK(user.scenario().algorithm.ttl == 7s);
   CHECK(ttl_on_disk("lecture.json") == "7s");
   CHECK(ttl_on_disk("untitled.json") == "7s");
-  CHECK(user.model().earlier_drafts.empty());
+  CHECK(user.model().drafts.earlier.empty());
 }
 
 }  // namespace lockstep::viz

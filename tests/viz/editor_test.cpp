@@ -15,7 +15,7 @@ using Catch::Matchers::ContainsSubstring;
 class Student : public Viewer {
  public:
   explicit Student(const std::string& story = "") : Viewer(story, 1366, 768) {
-    model().catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
+    model().host.catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
   }
 
   Area area(const std::string& control) {
@@ -125,11 +125,11 @@ TEST_CASE("the verdict follows a fault while it is dragged, and the drag is one 
 
   const float down = student.area("lane/bob").top - student.area("lane/alice").top;
   student.did(student.drag("fault/0", 0.5F, 0.5F, student.pixels(4s), down));
-  const FaultBar moved = student.model().fault_bars.at(0);
+  const FaultBar moved = student.model().edited.fault_bars.at(0);
   CHECK(student.scenario().faults.at(0).processes == std::vector<std::string>{"bob"});
   CHECK(std::chrono::abs(moved.begin - 5500ms) < 300ms);
   student.did(student.drag("fault/0", 0, 0.5F, -student.pixels(2s), 0));
-  const FaultBar stretched = student.model().fault_bars.at(0);
+  const FaultBar stretched = student.model().edited.fault_bars.at(0);
   CHECK(stretched.begin < moved.begin - 1s);
   CHECK(stretched.begin + stretched.length.value_or(0s) == moved.begin + moved.length.value_or(1s));
 }
@@ -154,7 +154,7 @@ TEST_CASE("clients, nodes and steps are added and removed, and two groups are pa
   using Groups = std::vector<std::vector<std::string>>;
   CHECK(student.scenario().faults.at(0).groups == Groups{{"alice", "n1"}, {"n2", "n3"}});
   student.did(student.drag("fault/0", 0.5F, 0.5F, 100, 0));
-  CHECK(student.model().fault_bars.at(0).begin > 1s);
+  CHECK(student.model().edited.fault_bars.at(0).begin > 1s);
   student.key("Home");
   student.drop("editor/crash", "n2", 25s);
   student.drop("editor/clock", "bob", 15s);
@@ -192,7 +192,7 @@ TEST_CASE("the palette asks for an argument, and finds scenarios and files") {
   std::filesystem::create_directories(folder / "homework");
   std::filesystem::copy_file(catalogue("fencing"), folder / "homework/mine.json",
                              std::filesystem::copy_options::overwrite_existing);
-  student.model().folder = folder.string();
+  student.model().files.folder = folder.string();
   student.tap("open");
   student.tap("palette/homework/");
   student.save_png(artefact("editor-open.png"));
@@ -230,10 +230,10 @@ TEST_CASE("a Lua lock is typed, its errors are shown at their line, and it survi
   student.tap("lua/script");
   student.key("Ctrl+Home");
   student.write("\nx = = 1\n");
-  CHECK_THAT(student.model().edit_problem, ContainsSubstring("my-lock.lua:2:"));
+  CHECK_THAT(student.model().edited.problem, ContainsSubstring("my-lock.lua:2:"));
   student.area("lua/error-line/2");
   student.tap("undo");
-  CHECK(student.model().edit_problem.empty());
+  CHECK(student.model().edited.problem.empty());
 
   student.tap("lua/script");
   student.key("Ctrl+End");

@@ -17,7 +17,8 @@ namespace {
 class Pupil {
  public:
   Pupil() {
-    add_lab_actions(actions_, lab_);
+    add_version_actions(actions_, lab_);
+    add_fault_actions(actions_, lab_);
     add_editor_actions(actions_, lab_);
   }
 
@@ -29,7 +30,9 @@ class Pupil {
   }
   void act(const std::string& action, const std::string& argument = "") {
     REQUIRE(actions_.find(action) != nullptr);
-    actions_.find(action)->run(model(), argument);
+    std::any values;
+    REQUIRE(actions_.find(action)->read(argument, values).empty());
+    actions_.find(action)->run(model(), values);
     settle();
   }
   std::string feedback() { return lab_->judgement(model()).value_or(Judgement()).sentence; }

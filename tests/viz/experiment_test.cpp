@@ -52,7 +52,7 @@ std::vector<Json> printed_json(std::vector<std::string> words) {
 
 struct Researcher : Viewer {
   explicit Researcher(const std::string& story = "", int width = 1366) : Viewer(story, width, 800) {
-    model().catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
+    model().host.catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
   }
   void open_values(const Json& values, const std::string& name) {
     std::ofstream(artefact(name)) << values;
@@ -63,7 +63,7 @@ struct Researcher : Viewer {
     settle();
   }
   void push(const std::string& control) {
-    INFO(control << ": " << model().answer);
+    INFO(control << ": " << model().experiment.answer);
     REQUIRE(click(control));
     settle();
   }
@@ -77,8 +77,10 @@ struct Researcher : Viewer {
   /// By "POINT CHART".
   std::map<std::string, std::string> tooltips() {
     std::map<std::string, std::string> all;
-    for (const Offer& point : app().actions().find("experiment.point")->offers(model()))
-      all[point.argument] = point.label;
+    for (const Offer& point : app().actions().find("experiment.point")->offers(model())) {
+      const auto [index, chart] = *point.intent.arguments_of(action::open_point);
+      all[fmt::format("{} {}", index, chart.value())] = point.label;
+    }
     return all;
   }
   /// Returns the number of points at which some runs fail and others do not.
@@ -155,17 +157,17 @@ TEST_CASE("a cell leads to a violating seed under each variant, to one of those 
     user.act("experiment.runs", "31");
     const auto before = user.tooltips();
     user.push("experiment/chart/1/7");
-    REQUIRE(model.compared.size() == 2);
-    const std::uint64_t first_seed = model.compared[1]->run.seed;
+    REQUIRE(model.comparison.runs.size() == 2);
+    const std::uint64_t first_seed = model.comparison.runs[1]->run.seed;
     user.push("compare/next");
-    const RecordingPtr clicked = model.compared[1];
+    const RecordingPtr clicked = model.comparison.runs[1];
     CHECK(clicked->run.seed != first_seed);
     CHECK(std::ranges::count(clicked->run.violations, Check::mutual_exclusion, &Violation::check) > 0);
     for (const std::size_t i : {0U, 1U})
       CHECK(printed_json({"run", artefact("cells.json"), "--variant", i == 0 ? "SETNX" : "Redlock", "--with",
                           "/faults/1/for=6s", "--seed", std::to_string(clicked->run.seed)})
                 .front()
-                .at("digest") == to_hex(model.compared[i]->trace().digest()));
+                .at("digest") == to_hex(model.comparison.runs[i]->trace().digest()));
     const Area upper = user.find("compare/run/0")->area, lower = user.find("compare/run/1")->area;
     CHECK((upper.left == lower.left && upper.right == lower.right && upper.bottom < lower.top && lower.bottom < 800));
     user.push("compare/open/1");
@@ -174,8 +176,8 @@ TEST_CASE("a cell leads to a violating seed under each variant, to one of those 
     user.push("compare/back");
     user.push("compare/close");
     CHECK(user.tooltips() == before);
-    CHECK(model.has_unsaved_edits);
-    CHECK(model.earlier_drafts.empty());
+    CHECK(model.edited.has_unsaved_edits);
+    CHECK(model.drafts.earlier.empty());
 
     user.open(artefact("cells.json"), {{"/variant", "Redlock"}, {"/faults/1/for", "6s"}, {"/seed", clicked->run.seed}});
     CHECK(user.shows("timeline"));
@@ -200,7 +202,7 @@ TEST_CASE("edits, links, views and drafts keep an experiment as its author wrote
   user.act("experiment.show", "data");
   const auto shown = user.tooltips();
   CHECK(shown.size() == 4);
-  const std::string draft = user.model().draft;
+  const std::string draft = user.model().drafts.current;
   user.act("view.link", artefact("authors.link"));
   user.act("view.save", artefact("authors.view.json"));
   const Json saved = user.save("authors-saved.json");
@@ -298,7 +300,7 @@ TEST_CASE("a saved experiment fails without its fix, also if that helps only in 
 TEST_CASE("a variant stays true to its name when the scenario's lock is edited") {
   Researcher user("gc-pause");
   user.push("experiment");
-  CHECK_FALSE(user.model().has_unsaved_edits);
+  CHECK_FALSE(user.model().edited.has_unsaved_edits);
   user.push("experiment/add-pauses");
   CHECK_FALSE(user.shows("experiment/add-pauses"));
   user.choose("variant/setnx");
@@ -412,14 +414,14 @@ TEST_CASE("a comparison ends with its scenario, even if it is asked for again be
   Viewer viewer("overrun");
   REQUIRE(viewer.perform("compare.seed"));
   viewer.settle();
-  REQUIRE(viewer.model().screen == Screen::runs);
+  REQUIRE(viewer.model().screens.is_on_comparison());
   const std::uint64_t openings = viewer.model().openings;
   viewer.session().open(catalogue("two-locks-deadlock"));
   while (viewer.model().openings == openings) viewer.session().work();
   SECTION("by an action") { REQUIRE(viewer.perform("panel.compare")); }
-  SECTION("by a script that has looked for a control on another screen") { viewer.model().go_to(Screen::runs); }
+  SECTION("by a script that has looked for a control on another screen") { viewer.model().go_to(ComparisonScreen()); }
   viewer.settle();
-  CHECK(viewer.model().screen == Screen::run);
+  CHECK(viewer.model().screens.is_on_run());
   CHECK(viewer.model().recording->scenario.file == catalogue("two-locks-deadlock"));
   CHECK(viewer.app().marks().find("timeline") != nullptr);
 }

@@ -85,7 +85,7 @@ struct FigureReader : Viewer {
         return says(a, std::to_string(i + 1)) && says(b, steps[i].label);
       });
       const bool is_drawn = number != all.end();
-      CAPTURE(i, steps[i].label, model().is_editing);
+      CAPTURE(i, steps[i].label, model().editor.is_open);
       CHECK(is_drawn);
       if (!is_drawn) continue;
       CHECK((is_legible(number[0]) && is_legible(number[1])));
@@ -103,7 +103,7 @@ void check_generated_figures(std::size_t count) {
     const std::optional<Scenario> scenario = scenarios.next();
     if (!scenario || scenario->nodes.size() > 5 || run(*scenario).violations.empty()) continue;
     CAPTURE(to_json(*scenario).dump());
-    reader.app().model.is_editing = ++failures % 3 == 0;  // which has a linear axis, and a lane for each server
+    reader.app().model.editor.is_open = ++failures % 3 == 0;  // which has a linear axis, and a lane for each server
     reader.show(*scenario);
     steps += reader.check_steps();
   }
@@ -129,7 +129,7 @@ TEST_CASE("figure: each step of the catalogue's failures is legible at its event
 
 TEST_CASE("figure: a band counts the refused attempts, and opens on a click or zoom") {
   FigureReader reader;
-  reader.app().model.is_editing = true;  // for a linear axis
+  reader.app().model.editor.is_open = true;  // for a linear axis
   reader.show(testing::two_writers(R"({"algorithm": {"retry_delay": "200ms"}})",
                                    R"({"at": "2s", "pause": "a", "for": "20s"})"));
   const auto refusals = std::ranges::count_if(reader.model().trace().facts(), [](const Fact& one) {
@@ -221,7 +221,7 @@ TEST_CASE("figure: a request names its sender on another lane, and its reply may
 
 TEST_CASE("figure: a key that survives a failover is not called lost, and outlives its holder") {
   FigureReader reader;
-  reader.app().model.is_editing = true;
+  reader.app().model.editor.is_open = true;
   reader.open(LOCKSTEP_SOURCE_DIR "/tests/program/causes/key-survives.json");
   CHECK(reader.text_with("key lost") == nullptr);
   for (const char* words : {"key unavailable", "no holder", "lease would end"})

@@ -41,7 +41,7 @@ TEST_CASE("the viewer says beside the title if a file's expectations failed or w
   user.act("view.link", "lecture.link");
   const std::string link = on_disk("lecture.link");
   user.open(link.substr(0, link.find('\n')));
-  REQUIRE(user.model().document.source.empty());
+  REQUIRE(user.model().files.document.source.empty());
   CHECK(user.shows("headline/expectations") == (status != 0));
   user.set_ttl("9s");
   CHECK_FALSE(user.shows("headline/expectations"));

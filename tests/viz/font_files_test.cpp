@@ -42,7 +42,7 @@ TEST_CASE("without any font file, the timeline and the stage are drawn", "[viz]"
   robot.open(catalogue("redlock-pause-after-check"));
   REQUIRE(robot.find("headline") != nullptr);
   const Image timeline = robot.picture();
-  robot.model().is_presenting = true;
+  robot.model().show_only_stage();
   robot.settle();
   CHECK(difference(timeline, robot.picture(), 8) > 0.02);
 }

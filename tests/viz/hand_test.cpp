@@ -148,11 +148,11 @@ TEST_CASE("the selected event's causes and consequences are told apart from the 
 
 TEST_CASE("typing into the filter counts what matches, and no letter is taken for a key", "[viz]") {
   Viewer viewer;
-  const Theme theme = viewer.model().theme;
+  const Theme theme = viewer.model().display.theme;
   REQUIRE(viewer.type("filter", "alice granted"));
   CHECK(viewer.model().filter == "alice granted");
   CHECK(viewer.model().match_count == 1);
-  CHECK(viewer.model().theme == theme);
+  CHECK(viewer.model().display.theme == theme);
 }
 
 TEST_CASE("the palette does what its words say", "[viz]") {
@@ -164,8 +164,8 @@ TEST_CASE("the palette does what its words say", "[viz]") {
   viewer.frames(4);
   REQUIRE(viewer.app().marks().find("palette/theme.toggle") != nullptr);
   REQUIRE(viewer.press("Enter"));
-  CHECK(viewer.model().theme == Theme::light);
-  CHECK_FALSE(viewer.model().palette_is_open);
+  CHECK(viewer.model().display.theme == Theme::light);
+  CHECK_FALSE(viewer.model().is_open(Dialog::palette));
 }
 
 TEST_CASE("every button of the bar has its effect", "[viz]") {
@@ -173,15 +173,15 @@ TEST_CASE("every button of the bar has its effect", "[viz]") {
   REQUIRE(viewer.click("scale"));
   CHECK(viewer.model().scale == Scale::linear);
   REQUIRE(viewer.click("own-time"));
-  CHECK(viewer.model().own_time);
+  CHECK(viewer.model().display.own_time);
   REQUIRE(viewer.click("details"));
-  CHECK(viewer.model().shows_details);
+  CHECK(viewer.model().display.shows_details);
   REQUIRE(viewer.click("theme"));
-  CHECK(viewer.model().theme == Theme::light);
+  CHECK(viewer.model().display.theme == Theme::light);
   REQUIRE(viewer.click("help"));
-  CHECK(viewer.model().help_is_open);
+  CHECK(viewer.model().is_open(Dialog::help));
   REQUIRE(viewer.press("Esc"));
-  CHECK_FALSE(viewer.model().help_is_open);
+  CHECK_FALSE(viewer.model().is_open(Dialog::help));
 }
 
 TEST_CASE("what is pointed at explains itself in lines of a readable width", "[viz]") {
@@ -201,12 +201,12 @@ TEST_CASE("what is pointed at explains itself in lines of a readable width", "[v
 
 TEST_CASE("two actions never share a key", "[viz]") {
   Viewer viewer("");
-  std::set<std::pair<KeyScope, std::string>> keys;
+  std::set<std::pair<int, std::string_view>> keys;
   for (const Action& action : viewer.app().actions().all())
-    for (const std::string& key : action.keys) {
-      CAPTURE(action.name, key);
+    for (const std::string_view key : keys_of(*action.info)) {
+      CAPTURE(action.info->name, key);
       CHECK(chord_named(key).key != Key::none);
-      CHECK(keys.emplace(action.scope, key).second);
+      CHECK(keys.emplace(key_priority(*action.info), key).second);
     }
 }
 
@@ -312,7 +312,7 @@ TEST_CASE("pointing at a message draws its answer thick too", "[viz][messages]")
 TEST_CASE("the legend lists what is on the screen", "[viz][legend]") {
   Viewer viewer;
   viewer.frames(2);
-  const auto shown = [&](Sign sign) { return viewer.model().signs.test(static_cast<std::size_t>(sign)); };
+  const auto shown = [&](Sign sign) { return viewer.model().frame.signs.test(static_cast<std::size_t>(sign)); };
   CHECK(shown(Sign::overlap));
   CHECK(shown(Sign::wrong));
   CHECK(shown(Sign::round));

@@ -70,12 +70,12 @@ TEST_CASE("kept work: a script that another lock replaces is a draft until it is
     user.act("lua.set", own_script());
     user.act(action, argument);
     user.act("lab.undo");
-    CHECK(user.model().earlier_drafts.empty());
+    CHECK(user.model().drafts.earlier.empty());
     user.act("lab.redo");
     user.act("lab.save", "copy.json");
   }
   Author user("");
-  REQUIRE(user.model().earlier_drafts.size() == 1);
+  REQUIRE(user.model().drafts.earlier.size() == 1);
   user.act("draft.restore");
   CHECK(shows_own_script(user));
 }
@@ -168,18 +168,18 @@ TEST_CASE("kept work: links, views and pages have the runs of a chart or a compa
   write_two_variants();
   Author user;
   user.act("experiment.point", "0");
-  REQUIRE(user.model().screen == Screen::runs);
+  REQUIRE(user.model().screens.is_on_comparison());
   user.act("page.save", "long.html");
   CHECK((on_disk("long.html").find("<h1>Long: run 1") != std::string::npos));
   const auto check_reopened = [&user](const std::string& name) {
-    const std::string shown = user.model().answer;
+    const std::string shown = user.model().experiment.answer;
     user.act("view.link", name + ".txt");
     user.act("view.save", name + ".view.json");
     for (const std::string& file : {name + ".txt", name + ".view.json"}) {
       CAPTURE(file);
       Author reader(file);
-      CHECK(reader.model().screen == Screen::runs);
-      CHECK(reader.model().answer == shown);
+      CHECK(reader.model().screens.is_on_comparison());
+      CHECK(reader.model().experiment.answer == shown);
     }
   };
   user.act("experiment.next-run");
@@ -239,7 +239,7 @@ TEST_CASE("view files: one of a shipped puzzle has its fixes") {
   CHECK_THAT(on_disk("solved.view.json"), !ContainsSubstring(LOCKSTEP_SOURCE_DIR));
   Author reader("solved.view.json");
   reader.tap("puzzle/fix/1");
-  CHECK(reader.model().is_puzzle_solved);
+  CHECK(reader.model().by_hand.is_puzzle_solved);
 }
 
 TEST_CASE("view files: one that only names its scenario prefers the file beside it") {
@@ -326,9 +326,9 @@ TEST_CASE("kept work: a link that was only opened leaves no draft") {
   user.act("view.link", "link.txt");
   user.act("lab.undo");
   user.open("link.txt");
-  CHECK(user.model().draft.empty());
+  CHECK(user.model().drafts.current.empty());
   user.set_ttl("8s");
-  CHECK_FALSE(user.model().draft.empty());
+  CHECK_FALSE(user.model().drafts.current.empty());
 }
 
 }  // namespace lockstep::viz

@@ -34,7 +34,7 @@ TEST_CASE("keys: all that come between two frames take effect, in their order") 
   }
   viewer.settle();
   CHECK(viewer.model().recording->run.seed == 771);
-  CHECK(viewer.model().theme == Theme::light);
+  CHECK(viewer.model().display.theme == Theme::light);
 }
 
 TEST_CASE("keys: a shortcut is what the layout types") {

@@ -48,7 +48,8 @@ TEST_CASE("keyboard: from the first screen to a solved puzzle") {
   user.choose("stage/A");
   user.choose("stage/menu/crash");
   user.key("End");
-  for (int fix = 1; !user.model().is_puzzle_solved; ++fix) user.choose("puzzle/fix/" + std::to_string(fix), fix == 1);
+  for (int fix = 1; !user.model().by_hand.is_puzzle_solved; ++fix)
+    user.choose("puzzle/fix/" + std::to_string(fix), fix == 1);
   CHECK_THAT(user.page_has("text", "task", "text"), ContainsSubstring("Solved"));
   CHECK_THAT(key_table(user.app().actions()),
              ContainsSubstring("in flight | `H`") && ContainsSubstring("in flight | `D`"));
@@ -78,11 +79,11 @@ TEST_CASE("keyboard: a slider is moved and typed, and a fault is placed, stretch
   user.choose("editor/pause");
   user.choose("hand/process/alice");
   user.tab_to("fault/0/alice");
-  const FaultBar placed = user.model().fault_bars.at(0);
+  const FaultBar placed = user.model().edited.fault_bars.at(0);
   user.key("Shift+Right");
-  CHECK(user.model().fault_bars.at(0).length > placed.length);
+  CHECK(user.model().edited.fault_bars.at(0).length > placed.length);
   user.key("Right");
-  CHECK(user.model().fault_bars.at(0).begin > placed.begin);
+  CHECK(user.model().edited.fault_bars.at(0).begin > placed.begin);
   user.key("Delete");
   CHECK(user.scenario().faults.empty());
 }
@@ -151,7 +152,7 @@ TEST_CASE("a page gets a puzzle as text, with named moves of 40 px that a phone 
   for (const char* control : {"next", "next", "hold/Alice>Redis", "skip", "skip", "deliver/Alice>Redis", "next"})
     user.tap(std::string("by-hand/") + control);
   CHECK_THAT(user.page_has("text", "events", "text"), ContainsSubstring("two holders"));
-  for (int fix = 1; !user.model().is_puzzle_solved; ++fix) {
+  for (int fix = 1; !user.model().by_hand.is_puzzle_solved; ++fix) {
     REQUIRE(fix < 5);
     user.act("focus.press", "puzzle/fix/" + std::to_string(fix));
   }

@@ -98,15 +98,15 @@ TEST_CASE("a run that goes on and on says how far it is, keeps no frame waiting,
   Viewer viewer("gc-pause");
   const std::string before = digest(viewer);
   viewer.session().open(endless_scenario());
-  while (viewer.model().opening.empty() && viewer.session().is_busy()) viewer.frames(1);
-  REQUIRE_FALSE(viewer.model().opening.empty());
+  while (viewer.model().files.progress.empty() && viewer.session().is_busy()) viewer.frames(1);
+  REQUIRE_FALSE(viewer.model().files.progress.empty());
   CHECK(viewer.model().status == Status::showing);  // the story before, which can still be walked through
   REQUIRE(viewer.press("Esc"));
   viewer.settle();
-  CHECK(viewer.model().opening.empty());
+  CHECK(viewer.model().files.progress.empty());
   CHECK(digest(viewer) == before);
   CHECK(viewer.model().notice.find("stopped") != std::string::npos);
-  CHECK(viewer.model().path == catalogue("gc-pause"));
+  CHECK(viewer.model().files.path == catalogue("gc-pause"));
 }
 
 TEST_CASE("an edit that makes a run explode can be stopped, and the lab is back where the window is") {
@@ -115,11 +115,11 @@ TEST_CASE("an edit that makes a run explode can be stopped, and the lab is back 
   const std::string before = digest(viewer);
   REQUIRE(viewer.perform("lab.set", "/algorithm/retry_delay=20us"));
   REQUIRE(viewer.perform("lab.set", "/network/one_way_delay=1ns"));
-  while (viewer.model().rerunning.empty() && viewer.session().is_busy()) viewer.frames(1);
-  REQUIRE_FALSE(viewer.model().rerunning.empty());
+  while (viewer.model().edited.progress.empty() && viewer.session().is_busy()) viewer.frames(1);
+  REQUIRE_FALSE(viewer.model().edited.progress.empty());
   REQUIRE(viewer.press("Esc"));
   viewer.settle();
-  CHECK(viewer.model().rerunning.empty());
+  CHECK(viewer.model().edited.progress.empty());
   CHECK(digest(viewer) == before);
   REQUIRE(viewer.perform("lab.set", "/algorithm/ttl=200s"));
   viewer.settle();
@@ -302,9 +302,9 @@ TEST_CASE("lanes that are alike are one until somebody asks for each") {
 
 TEST_CASE("state, steps, why and lessons are there for every theme and say something") {
   Viewer viewer("redlock-pause-after-check");
-  viewer.model().catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
+  viewer.model().host.catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
   for (const Theme theme : {Theme::dark, Theme::light}) {
-    viewer.model().theme = theme;
+    viewer.model().display.theme = theme;
     for (const char* panel : {"state", "story", "steps", "why", "lab"}) {
       REQUIRE(viewer.perform(std::string("panel.") + panel));
       viewer.settle();
@@ -314,7 +314,7 @@ TEST_CASE("state, steps, why and lessons are there for every theme and say somet
   CHECK(viewer.app().marks().find("lab/verdict") != nullptr);
   viewer.perform("file.choose");
   viewer.settle();
-  CHECK(viewer.model().lessons.size() > 50);
+  CHECK(viewer.model().files.lessons.size() > 50);
   REQUIRE(viewer.perform("lessons.next"));
   viewer.settle();
   CHECK(viewer.model().status == Status::showing);

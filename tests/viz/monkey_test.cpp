@@ -36,22 +36,23 @@ void check_random_events(int events) {
     if (i % 100 == 0) {
       viewer.perform("experiment.runs", "1");
       const std::vector<Offer> sliders = viewer.app().actions().find("experiment.vary")->offers(viewer.model());
-      if (!sliders.empty()) viewer.perform("experiment.vary", sliders[dice.below(sliders.size())].argument);
+      if (!sliders.empty()) viewer.app().perform(sliders[dice.below(sliders.size())].intent);
       while (viewer.app().panel("experiment")->is_busy()) viewer.frames(1);
       viewer.frames(2);
       if (viewer.click("experiment/chart", dice.part())) ++plots_seen;
     }
     if (i % 100 == 30) viewer.perform("experiment.close");
-    viewer.model().shows_choose = false;  // its search takes seconds
+    viewer.model().screens.close_page<AdviceForm>();  // its search takes seconds
     switch (dice.below(9)) {
       case 0:
       case 1: {
-        const Action& action = actions[dice.below(actions.size())];
+        const ActionInfo& action = *actions[dice.below(actions.size())].info;
         const bool touches_files = action.name.substr(0, 5) == "file." || action.name.substr(0, 7) == "export." ||
                                    action.name == "quit" || action.name.substr(0, 4) == "lab." ||
                                    action.name.substr(0, 5) == "share" || action.name.substr(0, 5) == "view.open";
-        const char* arguments[] = {"", "4.2s", "-7", "1e300", "nan", "0 1", "alice", "99999999999999999999", "1s 2s"};
-        if (!touches_files) viewer.perform(action.name, arguments[dice.below(9)]);
+        const char* arguments[] = {"", "4.2s", "-7", "1e300", "nan", "0 1", "alice", "99999999999999999999", "1s 2s",
+                                   "1", "pause alice 1s", "alice 1s 2s"};
+        if (!touches_files) viewer.perform(std::string(action.name), arguments[dice.below(std::size(arguments))]);
         break;
       }
       case 2:

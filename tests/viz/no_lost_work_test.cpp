@@ -46,7 +46,7 @@ class WorkingDay {
     for (const auto& [file, words] : words_by_file())
       for (const std::string& word : words) missing.erase(word);
     Author user;
-    for (std::size_t left = user.model().earlier_drafts.size(); left > 0; --left) {
+    for (std::size_t left = user.model().drafts.earlier.size(); left > 0; --left) {
       user.act("draft.restore");
       for (const auto& client : user.scenario().clients) missing.erase(client.name);
     }

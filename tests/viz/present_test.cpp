@@ -13,7 +13,7 @@ using Catch::Matchers::ContainsSubstring;
 
 struct Lecturer : Viewer {
   explicit Lecturer(const std::string& name, int width = 1920, int height = 1080) : Viewer(name, width, height) {
-    model().catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
+    model().host.catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
   }
   void tap(const std::string& control, int button = 0) {
     INFO(control);
@@ -55,7 +55,7 @@ TEST_CASE("presenting: Kleppmann's pause takes five clicks, keeps the past, and 
   CHECK(lecturer.digest() == calm->trace().digest());
   lecturer.tap("present");
   lecturer.open(artefact("live.link"));
-  CHECK(lecturer.model().is_presenting);
+  CHECK(lecturer.model().screens.is_presenting());
   CHECK(lecturer.digest() == broken);
   CHECK(lecturer.sentence() == sentence);
 }
@@ -149,7 +149,7 @@ TEST_CASE("presenting: a clicker steps, the timeline scrubs, and a fault is drag
   CHECK(lecturer.sentence().starts_with("No violation. That holds for this timing only"));
   CHECK_FALSE(lecturer.model().is_playing);
   lecturer.press("Esc");
-  CHECK_FALSE(lecturer.model().is_presenting);
+  CHECK_FALSE(lecturer.model().screens.is_presenting());
 }
 
 TEST_CASE("an edited run says so, drops the old text, and a found failure is in view with what changed") {
@@ -163,7 +163,7 @@ TEST_CASE("an edited run says so, drops the old text, and a found failure is in 
   CHECK(viewer.model().recording->scenario.question.empty());
   viewer.perform("lab.find-failure");
   viewer.settle();
-  CHECK_THAT(viewer.model().edits, ContainsSubstring("bob starts") && ContainsSubstring("(was 10.1s)"));
+  CHECK_THAT(viewer.model().edited.edits, ContainsSubstring("bob starts") && ContainsSubstring("(was 10.1s)"));
   const Violation& found = viewer.model().recording->run.violations.at(0);
   CHECK(viewer.model().cursor.at == found.at);
   CHECK(viewer.part_of_time(found.at + found.lasted) - viewer.part_of_time(found.at) >= 0.02F);

@@ -11,8 +11,8 @@ namespace lockstep::viz {
 TEST_CASE("a real run is compared from the start and through edits, until another scenario is opened") {
   const Scenario scenario = read_scenario_file(catalogue("gc-pause")).scenario.value_or(Scenario());
   Viewer viewer("");
-  viewer.model().real = {std::make_shared<const Recording>(scenario, testing::real_looking(run(scenario), true)),
-                         real::parting_of};
+  viewer.model().comparison.real = {
+      std::make_shared<const Recording>(scenario, testing::real_looking(run(scenario), true)), real::parting_of};
   const auto shows = [&viewer](const char* control) {
     viewer.settle();
     return viewer.app().marks().find(control) != nullptr;

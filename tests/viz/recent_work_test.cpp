@@ -17,7 +17,7 @@ TEST_CASE("recent work: the first screen has each window's draft and the file, w
     other.set_ttl("8s");
   }
   Author user("");
-  REQUIRE(user.model().earlier_drafts.size() == 2);
+  REQUIRE(user.model().drafts.earlier.size() == 2);
   CHECK(user.shows("draft/time/2"));
   CHECK(user.shows("draft/folder/2"));
   user.tap("draft/restore/2");
@@ -45,7 +45,7 @@ TEST_CASE("recent work: an untouched starter lock is no draft") {
   Author user("");
   user.tap("start/test");
   user.act("start.open");
-  CHECK(user.model().earlier_drafts.empty());
+  CHECK(user.model().drafts.earlier.empty());
 }
 
 TEST_CASE("recent work: the way back from a puzzle leads to the drafts, and the puzzle's has its fixes") {
@@ -60,7 +60,7 @@ TEST_CASE("recent work: the way back from a puzzle leads to the drafts, and the 
   user.act("start.open");
   user.tap("draft/restore");
   user.tap("puzzle/fix/1");
-  CHECK(user.model().is_puzzle_solved);
+  CHECK(user.model().by_hand.is_puzzle_solved);
   user.act("lab.save", "solution.json");
   user.tap("recent");
   user.tap("draft/restore");
@@ -77,7 +77,7 @@ TEST_CASE("recent work: no draft is dropped for being old, for not opening, or w
   std::filesystem::remove("lecture.json");
   for (int i = 0; i < 25; ++i) user.model().keep_draft("#v1.damaged" + std::to_string(i));
   user.act("draft.restore");
-  REQUIRE(user.model().earlier_drafts.size() == 26);
+  REQUIRE(user.model().drafts.earlier.size() == 26);
   user.act("recent.open");
   REQUIRE(user.double_click("draft/discard"));
   user.act("draft.restore", "25");
@@ -124,7 +124,7 @@ TEST_CASE("recent work: every way of leaving asks if the draft cannot be kept") 
   user.act("panel.compare");
   CHECK(user.scenario().algorithm.ttl == 8s);
   user.tap("confirm/yes");
-  CHECK(user.model().screen == Screen::runs);
+  CHECK(user.model().screens.is_on_comparison());
 }
 
 TEST_CASE("recent work: the drafts of 0.7.0 and 0.8.0 open whole") {
@@ -136,14 +136,14 @@ TEST_CASE("recent work: the drafts of 0.7.0 and 0.8.0 open whole") {
   drafts << std::ifstream(LOCKSTEP_SOURCE_DIR "/tests/released/" + release + "/drafts-v1.txt").rdbuf();
   std::ofstream("state/drafts-v1.txt") << boost::replace_all_copy(drafts.str(), "/recorded/viewer",
                                                                   LOCKSTEP_SOURCE_DIR "/courses/locks/puzzles");
-  CHECK(Author("").model().earlier_drafts.size() == 4);
+  CHECK(Author("").model().drafts.earlier.size() == 4);
   Author user("");
-  REQUIRE(user.model().earlier_drafts.size() == 4);
+  REQUIRE(user.model().drafts.earlier.size() == 4);
   user.act("draft.restore");
   CHECK(user.scenario().algorithm.ttl == 20s);
   user.act("draft.restore");
-  CHECK(user.model().screen == Screen::experiment);
-  CHECK(user.model().answer.find("fencing") != std::string::npos);
+  CHECK(user.model().screens.is_on_experiment());
+  CHECK(user.model().experiment.answer.find("fencing") != std::string::npos);
   user.act("draft.restore");
   user.act("schedule.last");
   CHECK(user.shows("puzzle/fix/1"));

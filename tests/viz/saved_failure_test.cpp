@@ -33,19 +33,21 @@ TEST_CASE("a saved failure is told with its source lines, and no action changes 
   viewer.press("Esc");
 
   for (const Action& action : viewer.app().actions().all()) {
-    INFO(action.name);
+    const std::string name(action.info->name);
+    INFO(name);
     const RecordingPtr before = viewer.model().recording;
     const std::uint64_t openings = viewer.model().openings;
-    if (action.name.find("save") != std::string::npos || action.name.find("export") != std::string::npos)
-      viewer.perform(action.name, artefact("saved-failure.out"));
+    if (name.find("save") != std::string::npos || name.find("export") != std::string::npos)
+      viewer.perform(name, artefact("saved-failure.out"));
     else
-      viewer.perform(action.name);
+      viewer.perform(name);
     viewer.settle();
     if (viewer.model().openings == openings)
       CHECK(viewer.model().recording == before);
     else
       viewer.open(file);
-    viewer.model().shows_choose = viewer.model().shows_course = viewer.model().is_presenting = false;
+    viewer.model().screens.close_pages();
+    viewer.model().screens.end_presentation();
   }
 }
 

@@ -64,7 +64,7 @@ TEST_CASE("workspace: each pane takes the same gestures for a fault") {
   for (const char* control : {"pane/stage", "pane/code", "tab/lab"}) user.tap(control);
   const auto check_and_undo = [&user] {
     user.settle();
-    CHECK(user.model().edits.find("crash bob") != std::string::npos);
+    CHECK(user.model().edited.edits.find("crash bob") != std::string::npos);
     user.tap("undo");
   };
   for (const char* target : {"stage/bob", "lane/bob", "code/bob"}) {

@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <sstream>
 
 #include "lab/analysis/index/wording.hpp"
 #include "lab/input/units.hpp"
@@ -21,13 +20,6 @@ Duration ttl_in(const Scenario& scenario) {
 }
 
 Duration pause_length_in(const Scenario& scenario) { return ttl_in(scenario) * 3 / 2; }
-
-std::vector<std::string> comma_separated(const std::string& text) {
-  std::vector<std::string> names;
-  std::istringstream in(text);
-  for (std::string name; std::getline(in, name, ',');) names.push_back(name);
-  return names;
-}
 
 /// Gives the process a fault of its own if it shares this one with others. Returns the index of its fault.
 std::size_t split_off(Json& faults, std::size_t index, const std::string& process) {
@@ -85,17 +77,6 @@ Json with_fault_joined(Json scenario, const Json& fault, const std::string& key)
 }
 
 }  // namespace
-
-std::string LiveFault::argument() const {
-  return fmt::format("{} {} {} {}", kind, format_duration(at), fmt::join(processes, ","), fmt::join(others, ","));
-}
-
-LiveFault LiveFault::parse(const std::string& argument) {
-  std::string kind, time, processes, others;
-  std::istringstream(argument) >> kind >> time >> processes >> others;
-  const std::optional<Duration> at = parse_duration(time).value;
-  return {at ? kind : "", at.value_or(Duration(0)), comma_separated(processes), comma_separated(others)};
-}
 
 std::string describe_live_fault(const LiveFault& fault, const Scenario& scenario) {
   const std::string& who = fault.processes.front();

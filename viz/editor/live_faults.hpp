@@ -17,10 +17,6 @@ struct LiveFault {
   std::string kind;
   Duration at{0};
   std::vector<std::string> processes, others;  ///< `others`: the far side of a link
-
-  /// "KIND TIME alice,bob [A]", the argument of the action fault.live.
-  std::string argument() const;
-  static LiveFault parse(const std::string& argument);
 };
 
 /// What it would do, for a tooltip or a menu: "Pause alice for 15 s".

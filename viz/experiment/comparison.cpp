@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/link/untrusted.hpp"
@@ -47,63 +46,37 @@ void record_runs(ComparedRuns& all, const std::string& file, const std::function
 
 }  // namespace
 
-std::optional<std::uint64_t> whole_number(const std::string& text) {
-  std::uint64_t number = 0;
-  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
-  return error == std::errc() && end == text.data() + text.size() ? std::optional(number) : std::nullopt;
-}
-
 void RunComparison::add_actions(ActionList& list) {
   using Kind = ComparedRuns::Kind;
-  list.add({.name = "compare.before",
-            .title = "Compare with the previous run",
-            .keys = {"Shift+C"},
-            .run = [this](Model& model, const std::string&) {
-              if (model.screen == Screen::runs && shown_.kind == Kind::previous) return close(model);
-              if (model.previous) return show_beside(model, Kind::previous);
-              model.notice = "no previous run: change a setting first";
-            }});
-  list.add({.name = "compare.algorithm",
-            .title = "Compare with another algorithm, with the same seed and faults",
-            .run = [this](Model& model, const std::string& name) { with_algorithm(model, name); },
-            .argument_hint = "NAME",
-            .offers = [](const Model&) { return lock_offers("compare.algorithm"); }});
-  list.add({.name = "compare.seed",
-            .title = "Compare with another seed",
-            .run = [this](Model& model, const std::string& seed) { with_seed(model, seed); },
-            .argument_hint = "[SEED]"});
+  list.add(action::compare_previous, [this](Model& model) {
+    if (model.screens.is_on_comparison() && shown_.kind == Kind::previous) return close(model);
+    if (model.previous) return show_beside(model, Kind::previous);
+    model.notice = "no previous run: change a setting first";
+  });
   list.add(
-      {.name = "compare.real", .title = "Compare with the real run", .run = [this](Model& model, const std::string&) {
-         if (model.real.recording && model.has_run()) return show_beside(model, Kind::real);
-         model.notice = "no real run: open one with lockstep view --real";
-       }});
-  list.add({.name = "compare.close", .title = "Close the comparison", .run = [this](Model& model, const std::string&) {
-              close(model);
-            }});
-  list.add_unlisted({.name = "compare.open",
-                     .title = "Open one of the compared runs",
-                     .run = [this](Model& model, const std::string& index) { open_run(model, index); },
-                     .argument_hint = "INDEX"});
-  list.add_unlisted(
-      {.name = "panel.compare", .title = "Back to the compared runs", .run = [this](Model& model, const std::string&) {
-         const auto go_back = [this, &model] {
-           if (model.is_visiting) model.real = real_;
-           lab_->end_visit(model);
-           if (!shown_.runs.empty()) show(model);
-         };
-         if (!model.is_visiting || model.may_leave(go_back)) go_back();
-       }});
-  list.add_unlisted({.name = "compare.focus",
-                     .title = "Show the clients and the violation of one of the compared runs",
-                     .run =
-                         [this](Model& model, const std::string& argument) {
-                           const std::uint64_t index = whole_number(argument).value_or(UINT64_MAX);
-                           if (model.screen != Screen::runs || index >= shown_.runs.size()) return;
-                           shown_.focus = static_cast<std::size_t>(index);
-                           tell(model);
-                           if (shown_.runs[shown_.focus].recording->headline) show(model);
-                         },
-                     .argument_hint = "INDEX"});
+      action::compare_lock, [this](Model& model, const std::string& name) { with_algorithm(model, name); },
+      [](const Model&) { return lock_offers(std::cref(action::compare_lock)); });
+  list.add(action::compare_seed, [this](Model& model, std::optional<std::uint64_t> seed) { with_seed(model, seed); });
+  list.add(action::compare_real, [this](Model& model) {
+    if (model.comparison.real.recording && model.has_run()) return show_beside(model, Kind::real);
+    model.notice = "no real run: open one with lockstep view --real";
+  });
+  list.add(action::close_comparison, [this](Model& model) { close(model); });
+  list.add(action::open_compared, [this](Model& model, std::size_t index) { open_run(model, index); });
+  list.add(action::return_to_comparison, [this](Model& model) {
+    const auto go_back = [this, &model] {
+      if (model.edited.is_visiting) model.comparison.real = real_;
+      lab_->end_visit(model);
+      if (!shown_.runs.empty()) show(model);
+    };
+    if (!model.edited.is_visiting || model.may_leave(go_back)) go_back();
+  });
+  list.add(action::focus_compared, [this](Model& model, std::size_t index) {
+    if (!model.screens.is_on_comparison() || index >= shown_.runs.size()) return;
+    shown_.focus = index;
+    tell(model);
+    if (shown_.runs[index].recording->headline) show(model);
+  });
 }
 
 void RunComparison::pump(Model& model) {
@@ -111,7 +84,7 @@ void RunComparison::pump(Model& model) {
     worker_.cancel();
     is_waiting_ = false;
     shown_ = {};
-    if (model.real.recording && !model.is_presenting) show_beside(model, ComparedRuns::Kind::real);
+    if (model.comparison.real.recording && !model.screens.is_presenting()) show_beside(model, ComparedRuns::Kind::real);
   }
   if (std::optional<ComparedRuns> made = worker_.take()) {
     is_waiting_ = false;
@@ -127,15 +100,16 @@ void RunComparison::pump(Model& model) {
     show_awaited_pair(model);
     finish_awaited_view(model);
   }
-  if (model.screen != Screen::runs) return;
-  if (shown_.runs.empty()) return model.go_to(Screen::run);  // they were runs of a scenario that is no longer open
+  if (!model.screens.is_on_comparison()) return;
+  if (shown_.runs.empty()) return model.go_to_run();  // they were runs of a scenario that is no longer open
   if (shown_.kind != ComparedRuns::Kind::variants && shown_.runs.front().recording != model.whole_run()) {
     if (shown_.kind == ComparedRuns::Kind::other) shown_.title = "Two runs";
     if (shown_.kind == ComparedRuns::Kind::other) shown_.runs.front().label = "This run";
     show(model);
   }
-  model.answer = shown_.title + '.';
-  for (const ComparedRun& run : shown_.runs) model.answer += '\n' + run.label + ": " + run.recording->conclusion;
+  model.experiment.answer = shown_.title + '.';
+  for (const ComparedRun& run : shown_.runs)
+    model.experiment.answer += '\n' + run.label + ": " + run.recording->conclusion;
 }
 
 void RunComparison::show_awaited_pair(Model& model) {
@@ -149,21 +123,22 @@ void RunComparison::show_awaited_pair(Model& model) {
 
 void RunComparison::finish_awaited_view(Model& model) {
   const std::optional<ViewFile> view = std::exchange(model.awaited_view, std::nullopt);
-  if (!view || !view->comparison || model.screen != Screen::runs) return;
+  if (!view || !view->comparison || !model.screens.is_on_comparison()) return;
   apply_zoom(model, view->place);
-  if (view->comparison->open) open_run(model, std::to_string(*view->comparison->open));
+  if (view->comparison->open) open_run(model, *view->comparison->open);
 }
 
 void RunComparison::tell(Model& model) const {
   using Kind = ComparedRuns::Kind;
-  model.compared_focus = shown_.focus;
-  model.compared_labels.clear();
-  for (const ComparedRun& run : shown_.runs) model.compared_labels.push_back(run.label);
-  model.comparison.emplace();
-  if (shown_.kind == Kind::real) model.comparison.reset();
-  if (shown_.kind == Kind::other) model.comparison = {.title = shown_.title, .labels = model.compared_labels};
+  model.comparison.focus = shown_.focus;
+  model.comparison.labels.clear();
+  for (const ComparedRun& run : shown_.runs) model.comparison.labels.push_back(run.label);
+  model.comparison.in_view.emplace();
+  if (shown_.kind == Kind::real) model.comparison.in_view.reset();
+  if (shown_.kind == Kind::other) model.comparison.in_view = {.title = shown_.title, .labels = model.comparison.labels};
   if (shown_.kind == Kind::variants)
-    model.comparison = {.point = shown_.runs[shown_.focus].point, .run = shown_.replication, .measure = shown_.measure};
+    model.comparison.in_view = {
+        .point = shown_.runs[shown_.focus].point, .run = shown_.replication, .measure = shown_.measure};
 }
 
 void RunComparison::order(ComparedRuns runs) {
@@ -179,8 +154,8 @@ void RunComparison::close(Model& model) {
   worker_.cancel();
   is_waiting_ = false;
   model.awaited_view.reset();
-  if (model.screen != Screen::runs) return;
-  model.go_to(shown_.kind == ComparedRuns::Kind::variants ? Screen::experiment : Screen::run);
+  if (!model.screens.is_on_comparison()) return;
+  model.go_to(shown_.kind == ComparedRuns::Kind::variants ? Screen(ExperimentScreen()) : RunScreen());
 }
 
 void RunComparison::show(Model& model) {
@@ -190,8 +165,8 @@ void RunComparison::show(Model& model) {
   else
     shown_.runs.front().recording = model.whole_run();
   if (shown_.kind == Kind::previous && model.previous) shown_.runs.back().recording = model.previous;
-  if (shown_.kind == Kind::real && model.real.recording)
-    shown_.remark = model.real.parting(model.whole_run()->trace(), model.real.recording->trace());
+  if (shown_.kind == Kind::real && model.comparison.real.recording)
+    shown_.remark = model.comparison.real.parting(model.whole_run()->trace(), model.comparison.real.recording->trace());
   else if (shown_.kind != Kind::variants)
     shown_.remark = model.whole_run()->trace().digest() == shown_.runs.back().recording->trace().digest()
                         ? "The runs are identical."
@@ -209,7 +184,7 @@ void RunComparison::show_beside(Model& model, ComparedRuns::Kind kind) {
   if (kind == ComparedRuns::Kind::real)
     shown_ = {.kind = kind,
               .title = "The simulation and the real run",
-              .runs = {{"Simulated"}, {.label = "Real run", .recording = model.real.recording}}};
+              .runs = {{"Simulated"}, {.label = "Real run", .recording = model.comparison.real.recording}}};
   else
     shown_ = {.kind = kind, .title = "After and before the last edit", .runs = {{"This run"}, {"Previous run"}}};
   show(model);
@@ -240,36 +215,31 @@ void RunComparison::with_algorithm(Model& model, const std::string& name) {
   order_beside("Two locks with the same seed", "This run", {label, std::move(*other.scenario)});
 }
 
-void RunComparison::with_seed(Model& model, const std::string& argument) {
+void RunComparison::with_seed(Model& model, std::optional<std::uint64_t> chosen) {
   if (!lab_->has_scenario()) return;
-  const std::optional<std::uint64_t> seed = argument.empty() ? lab_->seed() + 1 : whole_number(argument);
-  if (!seed) {
-    model.notice = fmt::format("expected a seed, found \"{}\"", argument);
-    return;
-  }
-  const bool shows_other_seed = model.screen == Screen::runs && shown_.kind == ComparedRuns::Kind::other &&
+  const std::uint64_t seed = chosen.value_or(lab_->seed() + 1);
+  const bool shows_other_seed = model.screens.is_on_comparison() && shown_.kind == ComparedRuns::Kind::other &&
                                 shown_.runs.back().recording->run.seed != lab_->seed();
-  if (argument.empty() && shows_other_seed) return close(model);
+  if (!chosen && shows_other_seed) return close(model);
   Json other = lab_->branches().json();
-  other["seed"] = *seed;
-  order_beside("Two seeds", fmt::format("Seed {}", lab_->seed()), {fmt::format("Seed {}", *seed), std::move(other)});
+  other["seed"] = seed;
+  order_beside("Two seeds", fmt::format("Seed {}", lab_->seed()), {fmt::format("Seed {}", seed), std::move(other)});
 }
 
-void RunComparison::open_run(Model& model, const std::string& argument) {
-  const std::uint64_t index = whole_number(argument).value_or(UINT64_MAX);
+void RunComparison::open_run(Model& model, std::uint64_t index) {
   if (index >= shown_.runs.size()) {
-    model.notice = fmt::format("there is no compared run \"{}\"", argument);
+    model.notice = fmt::format("there is no compared run {}", index);
     return;
   }
   const RecordingPtr run = shown_.runs[static_cast<std::size_t>(index)].recording;
-  if (run == model.whole_run()) return model.go_to(Screen::run);
-  if (!model.is_visiting) real_ = std::exchange(model.real, {});
+  if (run == model.whole_run()) return model.go_to_run();
+  if (!model.edited.is_visiting) real_ = std::exchange(model.comparison.real, {});
   std::optional<ViewFile> way;
-  if (model.has_address && lab_->has_scenario()) way = view_for_address(model, *lab_, lab_->branches().json());
+  if (model.host.has_address && lab_->has_scenario()) way = view_for_address(model, *lab_, lab_->branches().json());
   if (way && way->comparison) way->comparison->open = index;
   const Json address = way && way->comparison ? linked_view(model, *lab_, *way) : Json();
   lab_->visit(model, run);
-  if (!address.is_null()) model.indirect_address = {.view = address, .opening = model.openings};
+  if (!address.is_null()) model.address.indirect = {.view = address, .opening = model.openings};
   if (shown_.kind == ComparedRuns::Kind::variants && model.scale == Scale::linear)
     zoom_to_violation(model, *run, shown_.checks);
 }

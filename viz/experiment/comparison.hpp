@@ -52,8 +52,8 @@ class RunComparison {
   void show_beside(Model& model, ComparedRuns::Kind kind);
   void order_beside(const std::string& title, const std::string& own_label, ComparedRun other);
   void with_algorithm(Model& model, const std::string& name);
-  void with_seed(Model& model, const std::string& argument);
-  void open_run(Model& model, const std::string& argument);
+  void with_seed(Model& model, std::optional<std::uint64_t> chosen);
+  void open_run(Model& model, std::uint64_t index);
 
   LabDeskPtr lab_;
   ComparedRuns shown_;
@@ -62,8 +62,5 @@ class RunComparison {
   bool is_waiting_ = false;
   Latest<ComparedRuns> worker_;
 };
-
-/// Nothing: the text is no whole number.
-std::optional<std::uint64_t> whole_number(const std::string& text);
 
 }  // namespace lockstep::viz

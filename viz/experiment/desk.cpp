@@ -42,35 +42,37 @@ void ExperimentDesk::pump(Model& model) {
   if (std::exchange(openings_, lab_->openings()) != lab_->openings()) {
     runner_.stop();
     proposal_ = edited_ = file_ = nullptr;
-    shows_form = model.experiment_file.is_null();
+    shows_form = model.files.experiment_file.is_null();
   }
   comparison_.pump(model);
   runner_.pump();
-  if (model.save_awaits_outcome && !std::exchange(proposal_, nullptr).is_null()) edited_ = nullptr;
-  if (model.screen == Screen::experiment || model.save_awaits_outcome) refresh();
-  if (model.screen == Screen::run && !model.is_visiting && !model.save_awaits_outcome && runner_.is_busy()) {
+  if (model.experiment.save_awaits_outcome && !std::exchange(proposal_, nullptr).is_null()) edited_ = nullptr;
+  if (model.screens.is_on_experiment() || model.experiment.save_awaits_outcome) refresh();
+  if (model.screens.is_on_run() && !model.edited.is_visiting && !model.experiment.save_awaits_outcome &&
+      runner_.is_busy()) {
     runner_.stop();  // the editor needs the processors
     edited_ = nullptr;
   }
-  const bool is_proposed = model.screen != Screen::run && file_.contains("experiment") &&
+  const bool is_proposed = !model.screens.is_on_run() && file_.contains("experiment") &&
                            (!proposal_.is_null() || !has_experiment(lab_->branches().json()));
-  model.proposed_experiment = is_proposed ? file_["experiment"] : Json();
+  model.experiment.proposed = is_proposed ? file_["experiment"] : Json();
   tell_outcome(model);
   open_awaited_point(model);
 }
 
 void ExperimentDesk::tell_outcome(Model& model) {
   if (runner_.is_busy() || !proposal_.is_null() || !lab_->has_scenario() || edited_ != lab_->branches().json()) return;
-  model.save_awaits_outcome = false;
-  if (std::exchange(judged_, runner_.results()) == runner_.results() && model.outcome.version == edited_) return;
-  model.outcome = {.version = edited_, .is_complete = runner_.is_complete()};
+  model.experiment.save_awaits_outcome = false;
+  if (std::exchange(judged_, runner_.results()) == runner_.results() && model.experiment.outcome.version == edited_)
+    return;
+  model.experiment.outcome = {.version = edited_, .is_complete = runner_.is_complete()};
   if (!runner_.is_complete()) return;
   using experiment::Judged;
   for (const Judged& judged : experiment::judge(runner_.results()->report)) {
     // A bound on a probability says that the runs establish it. Any other expectation stays while it is in doubt.
     const bool is_false = judged.outcome == Judged::Outcome::failed ||
                           (judged.outcome == Judged::Outcome::undecided && judged.kind == Judged::Kind::probability);
-    if (is_false && !judged.place.empty()) model.outcome.failed.push_back({judged.place, judged.text});
+    if (is_false && !judged.place.empty()) model.experiment.outcome.failed.push_back({judged.place, judged.text});
   }
 }
 
@@ -79,8 +81,8 @@ void ExperimentDesk::open_awaited_point(Model& model) {
   if (!model.awaited_view || !model.awaited_view->comparison || comparison_.is_busy()) return;
   const ViewFile::Comparison wanted = *model.awaited_view->comparison;
   const ResultsPtr& results = runner_.results();
-  if (!wanted.point || (model.screen == Screen::experiment && !results && runner_.is_busy())) return;
-  if (model.screen != Screen::experiment || !results || *wanted.point >= results->report.points.size() ||
+  if (!wanted.point || (model.screens.is_on_experiment() && !results && runner_.is_busy())) return;
+  if (!model.screens.is_on_experiment() || !results || *wanted.point >= results->report.points.size() ||
       wanted.run >= results->report.plan.runs) {
     model.awaited_view.reset();
     model.notice = "the experiment does not have the view's run";
@@ -108,12 +110,12 @@ bool ExperimentDesk::open(Model& model) {
     model.notice = "an experiment needs a scenario";
     return false;
   }
-  if (model.screen == Screen::run) {
-    if (model.is_visiting && !model.may_leave([this, &model] { open(model); })) return false;
+  if (model.screens.is_on_run()) {
+    if (model.edited.is_visiting && !model.may_leave([this, &model] { open(model); })) return false;
     lab_->end_visit(model);
     proposal_ = edited_ = nullptr;
   }
-  model.go_to(Screen::experiment);
+  model.go_to(ExperimentScreen());
   refresh();
   return true;
 }
@@ -154,8 +156,9 @@ std::vector<experiment::Measure> ExperimentDesk::measures(const Model& model) co
   std::vector<experiment::Measure> chosen = experiment::chosen_figures(runner_.results()->report);
   for (const auto& measures : {chosen, experiment::chosen_measures(runner_.results()->report)})
     for (const experiment::Measure& measure : measures)
-      if (measure.name == model.chart) return {measure};
-  if (const std::optional<std::size_t> hit = hit_named(model.chart)) return {experiment::measure_of_check(*hit)};
+      if (measure.name == model.experiment.chart) return {measure};
+  if (const std::optional<std::size_t> hit = hit_named(model.experiment.chart))
+    return {experiment::measure_of_check(*hit)};
   return chosen;
 }
 

@@ -24,7 +24,7 @@ class ExperimentDesk {
   const Json& file() const { return file_; }
   /// Counts the changes of file().
   std::uint64_t version() const { return version_; }
-  /// Those that Model::chart means; none without results.
+  /// Those that ExperimentState::chart means; none without results.
   std::vector<experiment::Measure> measures(const Model& model) const;
 
   /// Shows the scenario's experiment, or proposes one. False: there is no scenario.
@@ -65,7 +65,7 @@ class ExperimentDesk {
   ExperimentRunner runner_;
 };
 
-/// In form_actions.cpp and slider_actions.cpp.
+/// In form_actions.cpp.
 void add_form_actions(ActionList& list, ExperimentDesk& desk);
 
 }  // namespace lockstep::viz

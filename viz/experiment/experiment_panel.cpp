@@ -1,6 +1,5 @@
 // The screens of an experiment: the form beside the results, or runs on one time axis.
 #include <algorithm>
-#include <sstream>
 
 #include "lab/analysis/metrics.hpp"
 #include "lab/scenario/format/reader.hpp"
@@ -27,66 +26,42 @@ class ExperimentPanel final : public Panel {
   bool is_busy() const override { return desk_.is_busy(); }
 
   void add_actions(ActionList& list) override {
-    list.add({.name = "experiment.open",
-              .title = "Experiment: compare locks and settings over many runs",
-              .run = [this](Model& model, const std::string&) { desk_.open(model); }});
-    list.add_unlisted({.name = "experiment.close",
-                       .title = "Show the experiment's scenario",
-                       .run = [](Model& model, const std::string&) { model.go_to(Screen::run); }});
-    list.add_unlisted(
-        {.name = "experiment.example",
-         .title = "Open an experiment that compares locks",
-         .run = [](Model& model, const std::string&) {
-           model.wishes.push_back({Wish::Action::open, experiments_beside(model.catalogue) + "/locks-compared.json"});
-         }});
-    list.add_unlisted({.name = "experiment.show",
-                       .title = "Show a check or metric",
-                       .run = [this](Model& model, const std::string& name) { show(model, name); },
-                       .argument_hint = "NAME|all",
-                       .offers = [this](const Model&) { return measure_offers_; }});
-    list.add({.name = "experiment.point",
-              .title = "Open a run of the experiment",
-              .gesture = "click a bar, dot or cell",
-              .run = [this](Model& model, const std::string& argument) { open_point(model, argument); },
-              .argument_hint = "POINT [CHART]",
-              .offers =
-                  [this](const Model& model) {
-                    return model.screen == Screen::experiment ? results_.points() : std::vector<Offer>();
-                  }});
-    list.add_unlisted({.name = "experiment.next-run",
-                       .title = "Another run of this point",
-                       .run = [this](Model& model, const std::string&) {
-                         if (model.screen == Screen::runs) desk_.open_next_run();
-                       }});
-    list.add_unlisted({.name = "experiment.stop",
-                       .title = "Stop the experiment, or run it again",
-                       .run = [this](Model& model, const std::string&) {
-                         if (model.screen == Screen::experiment)
-                           desk_.runner().is_busy() ? desk_.stop() : desk_.restart();
-                       }});
-    list.add_unlisted(
-        {.name = "experiment.png",
-         .title = "Save the chart as a PNG",
-         .run = [this](Model& model, const std::string& file) { save_chart(model, file, ".png", slide_png); },
-         .argument_hint = "[FILE]"});
+    list.add(action::open_experiment, [this](Model& model) { desk_.open(model); });
+    list.add(action::close_experiment, &Model::go_to_run);
+    list.add(action::open_example, [](Model& model) {
+      model.wishes.push_back({Wish::Action::open, experiments_beside(model.host.catalogue) + "/locks-compared.json"});
+    });
+    list.add(
+        action::show_chart, [this](Model& model, const std::string& name) { show(model, name); },
+        [this](const Model&) { return measure_offers_; });
+    list.add(action::open_point, std::bind_front(&ExperimentPanel::open_point, this), [this](const Model& model) {
+      return model.screens.is_on_experiment() ? results_.points() : std::vector<Offer>();
+    });
+    list.add(action::next_run, [this](Model& model) {
+      if (model.screens.is_on_comparison()) desk_.open_next_run();
+    });
+    list.add(action::toggle_runs, [this](Model& model) {
+      if (model.screens.is_on_experiment()) desk_.runner().is_busy() ? desk_.stop() : desk_.restart();
+    });
+    list.add(action::save_chart_png,
+             [this](Model& model, const std::string& file) { save_chart(model, file, ".png", slide_png); });
     add_form_actions(list, desk_);
     desk_.comparison().add_actions(list);
   }
 
-  bool takes_over(Model& model, std::string_view action, const std::string& argument) override {
-    if (action == "select.none" && !model.has_dialog() && !ImGui::GetIO().WantTextInput)
-      model.screen == Screen::runs ? desk_.comparison().close(model) : desk_.stop();
-    if (model.screen != Screen::experiment) return false;
-    if (action == "lab.save" || action == "scenario.save-as" || action == "view.link" || action == "view.save")
-      desk_.adopt_proposal();
-    if (action == "export.svg") {
-      save_chart(model, argument, ".svg", chart::slide_svg);
-    } else if (action == "figure.png") {
-      save_chart(model, argument, ".png", slide_png);
-    } else if (action == "page.save" || action == "puzzle.save") {
+  bool takes_over(Model& model, const Intent& intent) override {
+    if (intent.is(action::cancel) && !model.has_dialog() && !ImGui::GetIO().WantTextInput)
+      model.screens.is_on_comparison() ? desk_.comparison().close(model) : desk_.stop();
+    if (!model.screens.is_on_experiment()) return false;
+    if (intent.action->kind == ActionKind::saves_scenario) desk_.adopt_proposal();
+    if (const auto* const svg = intent.arguments_of(action::save_svg)) {
+      save_chart(model, std::get<0>(*svg), ".svg", chart::slide_svg);
+    } else if (const auto* const png = intent.arguments_of(action::save_png)) {
+      save_chart(model, std::get<0>(*png), ".png", slide_png);
+    } else if (intent.is(action::save_page) || intent.is(action::save_puzzle)) {
       model.notice = "not saved: that needs a run; click one in a chart, or go to the scenario";
-    } else if (action == "text.copy") {
-      ImGui::SetClipboardText(model.answer.c_str());
+    } else if (intent.is(action::copy_text)) {
+      ImGui::SetClipboardText(model.experiment.answer.c_str());
       model.notice = "copied the answer";
     } else {
       return false;
@@ -95,13 +70,13 @@ class ExperimentPanel final : public Panel {
   }
 
   void pump(Model& model) override {
-    if (model.is_presenting || !desk_.lab().has_scenario()) model.go_to(Screen::run);
+    if (!desk_.lab().has_scenario()) model.go_to_run();
     desk_.pump(model);
-    if (model.screen == Screen::experiment) results_.pump(model, desk_);
+    if (model.screens.is_on_experiment()) results_.pump(model, desk_);
   }
 
   void draw(const Model& model, Ui& ui) override {
-    if (model.screen == Screen::runs) return runs_.draw(model, desk_.comparison(), ui);
+    if (model.screens.is_on_comparison()) return runs_.draw(model, desk_.comparison(), ui);
     const ImVec2 corner = ImGui::GetWindowPos(), size = ImGui::GetWindowSize();
     Area area{corner.x + ui.em(0.7F), corner.y, corner.x + size.x - ui.em(0.4F), corner.y + size.y};
     const bool is_narrow = size.x <= ui.em(50);
@@ -134,13 +109,14 @@ class ExperimentPanel final : public Panel {
     if (const ResultsPtr& results = desk_.runner().results())
       for (const experiment::Measure& measure : experiment::all_measures(results->report))
         measure_offers_.push_back(
-            {"experiment.show", measure.name, capitalised(measure.title), measure.meaning, measure.name});
+            {action::show_chart(measure.name), capitalised(measure.title), measure.meaning, measure.name});
     const Metrics metrics(model.whole_run()->run, model.whole_run()->scenario);
     for (const Metric& metric : metrics.all())
-      if (std::none_of(measure_offers_.begin(), measure_offers_.end(),
-                       [&](const auto& each) { return each.argument == metric.name; }))
-        measure_offers_.push_back({"experiment.show", metric.name, metric.name, title_of_metric(metric.name)});
-    model.open_palette("experiment.show");
+      if (std::none_of(measure_offers_.begin(), measure_offers_.end(), [&](const Offer& each) {
+            return *each.intent.arguments_of(action::show_chart) == std::tie(metric.name);
+          }))
+        measure_offers_.push_back({action::show_chart(metric.name), metric.name, title_of_metric(metric.name)});
+    model.open_palette(&action::show_chart);
   }
 
   /// Every run makes every check, but measures only the metrics that the experiment names.
@@ -156,24 +132,20 @@ class ExperimentPanel final : public Panel {
       metrics.push_back(name);
       desk_.set_part("metrics", metrics);
     }
-    model.chart = name == "all" ? "" : name;
+    model.experiment.chart = name == "all" ? "" : name;
   }
 
-  void open_point(Model& model, const std::string& argument) {
-    std::size_t point = 0, chart = 0;
-    std::istringstream words(argument);
-    const bool has_point = static_cast<bool>(words >> point);
-    words >> chart;
-    if (const experiment::Measure* measure = results_.measure_of(chart);
-        has_point && measure != nullptr && model.screen == Screen::experiment)
+  void open_point(Model& model, std::size_t point, std::optional<std::size_t> chart) {
+    if (const experiment::Measure* measure = results_.measure_of(chart.value_or(0));
+        measure != nullptr && model.screens.is_on_experiment())
       return desk_.open_point(model, point, *measure);
-    model.notice = "no chart on the screen has the point " + quote(argument);
+    model.notice = "no chart on the screen has the point " + std::to_string(point);
   }
 
   void save_chart(Model& model, const std::string& file, const char* ending,
                   std::string (*picture)(const chart::Figure&)) {
     const ResultsPtr& results = desk_.runner().results();
-    if (!results || model.screen != Screen::experiment) {
+    if (!results || !model.screens.is_on_experiment()) {
       model.notice = "there is no chart to save";
       return;
     }

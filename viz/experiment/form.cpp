@@ -69,13 +69,13 @@ void draw_measure_choices(const Json& file, Ui& ui) {
   for (const std::string& name : names)
     if (const std::string title = title_of_measure(name);
         toggles.add(in_form("measure", name), title, std::count(chosen.begin(), chosen.end(), title) > 0))
-      ui.ask("experiment.measure", name);
+      ui.ask(action::toggle_measure(name));
   const std::vector<std::string> figures = figure_names(file);
   for (const auto& [name, title] : {std::pair("throughput/time", "Throughput over time"),
                                     {"wait_distribution", "Distribution of waits"},
                                     {"grants_per_client", "Grants per client"}})
     if (toggles.add(in_form("figure", name), title, std::count(figures.begin(), figures.end(), name) > 0))
-      ui.ask("experiment.figure", name);
+      ui.ask(action::toggle_figure(name));
 }
 
 void draw_run_choices(const Json& file, Ui& ui) {
@@ -86,14 +86,14 @@ void draw_run_choices(const Json& file, Ui& ui) {
   ToggleRow toggles(ui);
   for (const Json& choice : choices)
     if (toggles.add(in_form("runs", choice.dump()), choice.dump(), choice == runs))
-      ui.ask("experiment.runs", choice.dump());
+      ui.ask(action::set_runs(choice.is_number() ? choice.get<std::uint64_t>() : 0));
   const Json length = format_duration(run_length(file));
   choices = {length, "30s", "2min", "10min"};
   sort_values(choices);
   ToggleRow lengths(ui);
   for (const Json& choice : choices)
     if (lengths.add(in_form("length", label_of(choice)), label_of(choice), choice == length))
-      ui.ask("lab.set", "/duration=" + label_of(choice));
+      ui.ask(action::set_setting({"/duration", choice}));
 }
 
 }  // namespace
@@ -134,14 +134,14 @@ void ExperimentForm::draw_locks(const Json& file, Ui& ui) const {
   for (const auto& variant : variants.items())
     if (!problems_.contains(variant.key()) &&
         removable_line(ui, in_form("variant", variant.key()), variant.key(), compact_text(variant.value())))
-      ui.ask("experiment.variant", variant.key());
+      ui.ask(action::toggle_variant(variant.key()));
   const auto offer = [&](const std::string& name, const std::string& subject, const char* label,
                          const std::string& help) {
     const std::string& problem = problems_.at(name);
     const bool is_on = variants.contains(name);
     beside(ui, label);
     ImGui::PushStyleVar(ImGuiStyleVar_Alpha, is_on || problem.empty() ? 1 : 0.35F);
-    if (ToggleRow(ui, subject).add(in_form("variant", name), label, is_on)) ui.ask("experiment.variant", name);
+    if (ToggleRow(ui, subject).add(in_form("variant", name), label, is_on)) ui.ask(action::toggle_variant(name));
     ImGui::PopStyleVar();
     explain_item(ui, problem.empty() ? help : problem);
   };
@@ -155,12 +155,13 @@ void ExperimentForm::draw_locks(const Json& file, Ui& ui) const {
     for (const FencingChoice& choice : fencing_choices)
       offer(lock + choice.ending, lock + ", fencing: ", choice.label, choice.help);
   }
-  if (button(ui, "experiment/form/add-lock", "Another lock\u2026")) ui.ask("experiment.variant");
+  if (button(ui, "experiment/form/add-lock", "Another lock\u2026")) ui.ask(action::toggle_variant({}));
 }
 
 void ExperimentForm::draw_varied(const Varied& varied, Ui& ui) {
   const std::string group = "vary" + varied.pointer;
-  if (removable_line(ui, in_form(group, "remove"), varied.label, "")) ui.ask("experiment.vary", varied.pointer);
+  if (removable_line(ui, in_form(group, "remove"), varied.label, ""))
+    ui.ask(action::vary_setting(VariedSetting{varied.pointer}));
   ToggleRow toggles(ui);
   for (const Json& value : varied.offered) {
     std::vector<Json> next = varied.values;
@@ -168,10 +169,10 @@ void ExperimentForm::draw_varied(const Varied& varied, Ui& ui) {
     if (!toggles.add(in_form(group, label_of(value)), experiment::value_label(value), is_on)) continue;
     if (!is_on) next.push_back(value);
     sort_values(next);
-    ui.ask("experiment.vary", varied.pointer + (next.empty() ? "" : '=' + values_text(next)));
+    ui.ask(action::vary_setting(VariedSetting{varied.pointer, next}));
   }
-  if (const auto typed = fields_.draw(in_form(group, "values"), values_text(varied.values), ui))
-    ui.ask("experiment.vary", varied.pointer + '=' + *typed);
+  if (const auto text = fields_.draw(in_form(group, "values"), values_text(varied.values), ui))
+    ui.ask(typed(action::vary_setting, varied.pointer + '=' + *text));
   if (!ImGui::IsItemActive()) explain_item(ui, "Type any values, or a range such as 1s..9s/2s");
 }
 
@@ -180,10 +181,10 @@ void ExperimentForm::draw_settings(Ui& ui) {
   for (const Varied& varied : varied_) draw_varied(varied, ui);
   if (varied_.size() >= 2) return;
   if (varied_.empty() || varied_.front().pointer != "/algorithm/ttl") {
-    if (button(ui, "experiment/form/add-ttl", "TTL")) ui.ask("experiment.vary", "/algorithm/ttl");
+    if (button(ui, "experiment/form/add-ttl", "TTL")) ui.ask(action::vary_setting(VariedSetting{"/algorithm/ttl"}));
     ImGui::SameLine();
   }
-  if (button(ui, "experiment/form/add-setting", "Another setting\u2026")) ui.ask("experiment.vary");
+  if (button(ui, "experiment/form/add-setting", "Another setting\u2026")) ui.ask(action::vary_setting({}));
 }
 
 void ExperimentForm::draw_workload(Ui& ui) {
@@ -195,13 +196,13 @@ void ExperimentForm::draw_workload(Ui& ui) {
         {"loop", "In a loop", "Each client repeats its steps to the end of the run"},
         {"arrivals", "Arrivals", "Clients arrive at a rate, without end, and run the first one's steps once"}})
     if (toggles.add(in_form("workload", kind.name), kind.label, workload_kind_ == kind.name, kind.help))
-      ui.ask("experiment.workload", kind.name);
+      ui.ask(action::change_workload(WorkloadChange{kind.name}));
   for (const WorkloadField& field : workload_) {
     ImGui::AlignTextToFramePadding();
     ui.words(field.label);
     ImGui::SameLine(ui.em(5));
     if (const auto typed = fields_.draw(in_form("workload", field.name), field.value, ui))
-      ui.ask("experiment.workload", field.name + '=' + *typed);
+      ui.ask(action::change_workload(WorkloadChange{field.name, *typed}));
     if (!ImGui::IsItemActive() && (field.name == "think" || field.name == "hold"))
       explain_item(ui, "A time such as 50ms, or ~50ms for an exponential one with that mean");
   }
@@ -214,12 +215,12 @@ void ExperimentForm::draw_randomness(const Json& file, Ui& ui) const {
   for (const Randomness& kind : kinds_of_randomness)
     if (toggles.add(in_form("random", kind.name), std::string(kind.label), has_randomness(scenario_, kind.name),
                     kind.hint))
-      ui.ask("experiment.random", std::string(kind.name));
+      ui.ask(action::toggle_randomness(std::string(kind.name)));
   const Json faults = file.value("faults", Json::array());
   if (!faults.empty()) ui.heading("Faults");
   for (std::size_t i = 0; i < faults.size(); ++i)
     if (removable_line(ui, in_form("fault", std::to_string(i)), fault_line(faults[i]), compact_text(faults[i])))
-      ui.ask("fault.remove", std::to_string(i));
+      ui.ask(action::remove_fault(i));
 }
 
 void ExperimentForm::draw(const ExperimentDesk& desk, Ui& ui) {
@@ -235,7 +236,7 @@ void ExperimentForm::draw(const ExperimentDesk& desk, Ui& ui) {
   draw_run_choices(desk.file(), ui);
   ui.heading("Title");
   if (const auto title = fields_.draw("experiment/form/title", label_of(desk.file().value("title", Json(""))), ui))
-    ui.ask("experiment.title", *title);
+    ui.ask(action::set_experiment_title(*title));
   ImGui::Dummy({1, ui.em(0.5F)});
   ImGui::PopStyleVar(2);
 }

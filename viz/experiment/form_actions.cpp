@@ -23,23 +23,20 @@ void toggle_variant(ExperimentDesk& desk, Model& model, const std::string& name)
   desk.set_part("variants", variants);
 }
 
-/// "POINTER" adds or removes it, and "POINTER=VALUES" sets its values.
-void vary_setting(ExperimentDesk& desk, Model& model, const std::string& argument) {
+void vary_setting(ExperimentDesk& desk, Model& model, const VariedSetting& varied) {
+  const std::string& pointer = varied.pointer;
   Json parameters = experiment_part(desk.file(), "parameters");
-  if (argument.find('=') != std::string::npos) {
-    const ParsedVariation parsed = parse_variation(argument);
-    model.notice = parsed.error;
-    if (!parsed.variation) return;
-    parameters[parsed.variation->pointer] = parsed.variation->values;
-  } else if (parameters.erase(argument) == 0) {
+  if (!varied.values.empty()) {
+    parameters[pointer] = varied.values;
+  } else if (parameters.erase(pointer) == 0) {
     for (const VariableSetting& setting : variable_settings(desk.file(), desk.lab().file())) {
-      if (setting.pointer != argument) continue;
-      parameters[argument] = setting.first;
-      parameters[argument] =
-          valid_values(desk.with_part("parameters", parameters), desk.lab().file(), argument, setting.first);
+      if (setting.pointer != pointer) continue;
+      parameters[pointer] = setting.first;
+      parameters[pointer] =
+          valid_values(desk.with_part("parameters", parameters), desk.lab().file(), pointer, setting.first);
     }
-    if (parameters[argument].empty()) {
-      model.notice = "none of these variants can vary " + quote(argument);
+    if (parameters[pointer].empty()) {
+      model.notice = "none of these variants can vary " + quote(pointer);
       return;
     }
   }
@@ -65,7 +62,7 @@ void toggle_measure(ExperimentDesk& desk, Model& model, const std::string& name)
   std::vector<Json> names = experiment_part(desk.file(), key, Json::array());
   if (std::erase_if(names, [&](const Json& one) { return hit ? hit_named(label_of(one)) == hit : one == name; }) == 0)
     names.emplace_back(name);
-  model.chart.clear();
+  model.experiment.chart.clear();
   const bool has_figures = desk.file()["experiment"].contains("figures");
   desk.set_part(key, names);
   if (has_figures) set_figure(desk, name, std::find(names.begin(), names.end(), name) != names.end());
@@ -74,17 +71,17 @@ void toggle_measure(ExperimentDesk& desk, Model& model, const std::string& name)
 /// "METRIC/time", "wait_distribution" or "grants_per_client".
 void toggle_figure(ExperimentDesk& desk, Model& model, const std::string& name) {
   const std::vector<std::string> names = figure_names(desk.file());
-  model.chart.clear();
+  model.experiment.chart.clear();
   set_figure(desk, name, std::find(names.begin(), names.end(), name) == names.end());
 }
 
-void change_workload(ExperimentDesk& desk, Model& model, const std::string& change) {
-  desk.lab().apply(model, [&](const Json& scenario) { return with_workload(scenario, change); });
+void change_workload(ExperimentDesk& desk, Model& model, const WorkloadChange& change) {
+  desk.lab().apply(model, [&](const Json& scenario) { return with_workload(scenario, change.name, change.value); });
 }
 
-void set_runs(ExperimentDesk& desk, Model& model, const std::string& argument) {
-  if (const std::uint64_t runs = whole_number(argument).value_or(0); runs > 0) return desk.set_part("runs", runs);
-  model.notice = "expected a number of runs, found " + quote(argument);
+void set_runs(ExperimentDesk& desk, Model& model, const std::uint64_t& runs) {
+  if (runs > 0) return desk.set_part("runs", runs);
+  model.notice = "expected at least one run";
 }
 
 void toggle_randomness(ExperimentDesk& desk, Model& model, const std::string& kind) {
@@ -107,37 +104,33 @@ std::vector<Offer> setting_offers(const ExperimentDesk& desk) {
   for (const VariableSetting& setting :
        variable_settings(desk.file().is_null() ? desk.lab().branches().json() : desk.file(), desk.lab().file()))
     if (!varied.contains(setting.pointer))
-      offers.push_back({"experiment.vary", setting.pointer, setting.label, setting.present, setting.pointer});
+      offers.push_back(
+          {action::vary_setting(VariedSetting{setting.pointer}), setting.label, setting.present, setting.pointer});
   return offers;
+}
+
+template <class Argument>
+void add_form_action(ActionList& list, ExperimentDesk& desk, const ActionOf<std::optional<Argument>>& action,
+                     void (*change)(ExperimentDesk&, Model&, const Argument&), Offers offers = {}) {
+  const auto run = [&desk, &action, change](Model& model, const std::optional<Argument>& argument) {
+    if (desk.open(model)) argument ? change(desk, model, *argument) : model.open_palette(&action);
+  };
+  list.add(action, run, std::move(offers));
 }
 
 }  // namespace
 
 void add_form_actions(ActionList& list, ExperimentDesk& desk) {
-  const auto action = [&desk](const char* name, const char* title, const char* hint,
-                              void (*change)(ExperimentDesk&, Model&, const std::string&)) {
-    return Action{.name = name,
-                  .title = title,
-                  .run =
-                      [&desk, name, change](Model& model, const std::string& argument) {
-                        if (desk.open(model))
-                          argument.empty() ? model.open_palette(name) : change(desk, model, argument);
-                      },
-                  .argument_hint = hint};
-  };
-  Action variant = action("experiment.variant", "Add or remove a lock of the experiment", "NAME", toggle_variant);
-  variant.offers = [](const Model&) { return lock_offers("experiment.variant"); };
-  list.add(std::move(variant));
-  Action vary = action("experiment.vary", "Vary a setting", "POINTER[=VALUES]", vary_setting);
-  vary.keys = {"Shift+F"};
-  vary.offers = [&desk](const Model&) { return setting_offers(desk); };
-  list.add(std::move(vary));
-  list.add_unlisted(action("experiment.measure", "Add or remove a check or metric", "NAME", toggle_measure));
-  list.add_unlisted(action("experiment.figure", "Add or remove a figure", "NAME", toggle_figure));
-  list.add_unlisted(action("experiment.workload", "Change the workload", "KIND|FIELD=VALUE", change_workload));
-  list.add_unlisted(action("experiment.runs", "The runs of each point", "N", set_runs));
-  list.add_unlisted(action("experiment.random", "Add or remove a kind of randomness", "KIND", toggle_randomness));
-  list.add_unlisted(action("experiment.title", "The experiment's title", "TEXT", set_title));
+  add_form_action(list, desk, action::toggle_variant, toggle_variant,
+                  [](const Model&) { return lock_offers(std::cref(action::toggle_variant)); });
+  add_form_action(list, desk, action::vary_setting, vary_setting,
+                  [&desk](const Model&) { return setting_offers(desk); });
+  add_form_action(list, desk, action::toggle_measure, toggle_measure);
+  add_form_action(list, desk, action::toggle_figure, toggle_figure);
+  add_form_action(list, desk, action::change_workload, change_workload);
+  add_form_action(list, desk, action::set_runs, set_runs);
+  add_form_action(list, desk, action::toggle_randomness, toggle_randomness);
+  add_form_action(list, desk, action::set_experiment_title, set_title);
 }
 
 }  // namespace lockstep::viz

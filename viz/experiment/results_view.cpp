@@ -22,10 +22,10 @@ Colour outcome_colour(experiment::Judged::Outcome outcome, const Look& look) {
 }  // namespace
 
 void ResultsView::pump(Model& model, const ExperimentDesk& desk) {
-  if (results_ != desk.runner().results() || chart_ != model.chart) {
-    if (chart_ != model.chart || !results_) answers_high_ = 0;
+  if (results_ != desk.runner().results() || chart_ != model.experiment.chart) {
+    if (chart_ != model.experiment.chart || !results_) answers_high_ = 0;
     results_ = desk.runner().results();
-    chart_ = model.chart;
+    chart_ = model.experiment.chart;
     measures_ = desk.measures(model);
     figure_ = {};
     answers_.clear();
@@ -52,8 +52,8 @@ void ResultsView::pump(Model& model, const ExperimentDesk& desk) {
         std::erase(notes_, in_footnote);
     }
   }
-  model.observed_expectations = observed_;
-  model.answer = desk.runner().problems() + fmt::to_string(fmt::join(answers_, "\n"));
+  model.experiment.observed_expectations = observed_;
+  model.experiment.answer = desk.runner().problems() + fmt::to_string(fmt::join(answers_, "\n"));
 }
 
 std::vector<Offer> ResultsView::points() const {
@@ -61,7 +61,7 @@ std::vector<Offer> ResultsView::points() const {
   for (std::size_t i = 0; i < figure_.figure.charts.size(); ++i)
     for (const chart::Cell& cell : figure_.figure.charts[i].cells)
       if (offers.empty() || offers.back().label != cell.tooltip)
-        offers.push_back({"experiment.point", fmt::format("{} {}", cell.point, i), cell.tooltip, ""});
+        offers.push_back({action::open_point(cell.point, i), cell.tooltip});
   return offers;
 }
 
@@ -69,19 +69,19 @@ void ResultsView::draw_picker(const ExperimentDesk& desk, Ui& ui) const {
   ToggleRow toggles(ui);
   const bool is_single = measures_.size() == 1;
   if (chosen_.size() > 1 && toggles.add("experiment/show/all", "Together", !is_single))
-    ui.ask("experiment.show", "all");
+    ui.ask(action::show_chart("all"));
   std::vector<experiment::Measure> offered = chosen_;
   if (is_single && std::count(offered.begin(), offered.end(), measures_.front()) == 0)
     offered.push_back(measures_.front());
   for (const experiment::Measure& measure : offered)
     if (toggles.add("experiment/show/" + measure.name, capitalised(measure.title),
                     is_single && measure == measures_.front()))
-      ui.ask("experiment.show", measure.name);
+      ui.ask(action::show_chart(measure.name));
   if (toggles.add("experiment/show/other", "Other\u2026", false, "Any other check or metric"))
-    ui.ask("experiment.show");
+    ui.ask(action::show_chart(""));
   if (results_->report.incomplete.empty()) return;
   const bool is_running = desk.runner().is_busy();
-  if (toggles.add("experiment/stop", is_running ? "Stop" : "Run again", false)) ui.ask("experiment.stop");
+  if (toggles.add("experiment/stop", is_running ? "Stop" : "Run again", false)) ui.ask(action::toggle_runs());
   const ImVec2 at = ImGui::GetCursorScreenPos();
   const float done = static_cast<float>(results_->runs_done) / static_cast<float>(results_->runs_planned);
   ImGui::GetWindowDrawList()->AddRectFilled(at, {at.x + done * ImGui::GetContentRegionAvail().x, at.y + ui.em(0.15F)},
@@ -104,7 +104,7 @@ void ResultsView::draw_answers(const ExperimentDesk& desk, Ui& ui) {
     ImGui::AlignTextToFramePadding();
     ui.words("Every seed gives the same outcome.", Face::strong, ui.look.ink);
     beside(ui, "Add random pauses");
-    if (button(ui, "experiment/add-pauses", "Add random pauses")) ui.ask("experiment.random", "pauses");
+    if (button(ui, "experiment/add-pauses", "Add random pauses")) ui.ask(action::toggle_randomness("pauses"));
   }
   // The sentences change while runs come in, and the charts must stay under the pointer.
   answers_high_ = std::max(desk.runner().is_busy() ? answers_high_ : 0, ImGui::GetCursorPosY() - top);
@@ -135,7 +135,7 @@ void ResultsView::draw_charts(Ui& ui, float height) {
     const Area on_screen{at.x + area.left, at.y + area.top, at.x + area.right, at.y + area.bottom};
     if (ui.marks.mark_stop({fmt::format("experiment/chart/{}/{}", mark.chart, mark.point), mark.tooltip, on_screen})
             .is_pressed)
-      ui.ask("experiment.point", fmt::format("{} {}", mark.point, mark.chart));
+      ui.ask(action::open_point(mark.point, mark.chart));
     if (!ImGui::IsItemHovered() || !area.contains(pointer)) continue;
     tooltip += mark.tooltip + '\n';
     if (nearest == nullptr || distance_to(area) < distance_to(nearest->area)) nearest = &mark;
@@ -145,7 +145,7 @@ void ResultsView::draw_charts(Ui& ui, float height) {
                {at.x + nearest->area.right, at.y + nearest->area.bottom}, packed(ui.look.accent), ui.em(0.2F));
   ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
   explain_item(ui, tooltip + "Click to see a run.");
-  if (is_clicked) ui.ask("experiment.point", fmt::format("{} {}", nearest->point, nearest->chart));
+  if (is_clicked) ui.ask(action::open_point(nearest->point, nearest->chart));
 }
 
 void ResultsView::draw_remarks(Ui& ui) const {

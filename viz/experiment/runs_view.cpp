@@ -32,12 +32,12 @@ void draw_run_verdict(const ComparedRun& run, std::size_t index, bool can_focus,
   ImGui::SetCursorPos({ui.em(0.7F), ImGui::GetCursorPosY() + ui.em(0.15F)});
   if (button(ui, fmt::format("compare/open/{}", index), "Open", true,
              "This run alone, with its narration and the editor"))
-    ui.ask("compare.open", std::to_string(index));
+    ui.ask(action::open_compared(index));
   ImGui::SameLine();
   if (can_focus) {
     if (ToggleRow(ui).add(fmt::format("compare/focus/{}", index), "Show", has_focus,
                           "Its clients, at the time of its violation"))
-      ui.ask("compare.focus", std::to_string(index));
+      ui.ask(action::focus_compared(index));
     ImGui::SameLine();
   }
   ui.words(run.label, Face::strong, ui.look.ink);
@@ -94,15 +94,15 @@ class RunStack {
 
  private:
   TimelineInput input_of(std::size_t run, float width, float height) const {
-    return {.recording = *model_->compared[run],
+    return {.recording = *model_->comparison.runs[run],
             .axis = model_->axis,
             .look = ui_->look,
             .metrics = ui_->metrics,
             .view = model_->view,
             .width = width,
             .height = height,
-            .own_time = model_->own_time,
-            .details = model_->shows_details,
+            .own_time = model_->display.own_time,
+            .details = model_->display.shows_details,
             .overview = false,
             .folding = &foldings_[run]};
   }
@@ -137,7 +137,7 @@ void RunsView::draw_head(const ComparedRuns& shown, Ui& ui) {
   are_lanes_chosen_ |= before != std::pair(shows_clients_, shows_servers_);
   if (has_others) {
     ImGui::SameLine();
-    if (button(ui, "compare/next", "Another run")) ui.ask("experiment.next-run");
+    if (button(ui, "compare/next", "Another run")) ui.ask(action::next_run());
   }
   ImGui::Unindent(ui.em(0.7F));
 }
@@ -149,13 +149,13 @@ void RunsView::take_pointer(const Model& model, const Recording& run, const Time
   const Point at{io.MousePos.x - origin.x, io.MousePos.y - origin.y};
   const float wide = std::max(1.0F, plot.width());
   if (ImGui::IsItemActive() && ImGui::IsMouseDragging(0) && io.MouseDelta.x != 0)
-    ui.ask("view.pan-right", fmt::format("{}", -io.MouseDelta.x / wide));
+    ui.ask(action::pan_left(io.MouseDelta.x / wide));
   if (!ImGui::IsItemHovered() || ImGui::IsItemActive() || at.x < plot.left) return;
   const auto part = static_cast<double>((at.x - plot.left) / wide);
   pointed_at_ =
       TrueTime(Duration(std::llround(std::max(0.0, model.axis.time(model.view.begin + part * model.view.length())))));
   if (io.MouseWheel != 0 && (io.KeyCtrl || ImGui::GetScrollMaxY() == 0))
-    ui.ask("view.zoom-in", fmt::format("{} {}", std::pow(0.8F, std::clamp(io.MouseWheel, -3.0F, 3.0F)), part));
+    ui.ask(action::zoom_in(std::pow(0.8F, std::clamp(io.MouseWheel, -3.0F, 3.0F)), part));
   const Hit* hit = hit_at(picture, at, ui.em(0.35F));
   if (hit == nullptr) return;
   if (hit->kind == Hit::Target::flag) explain_item(ui, plain_words(model, run.run.violations[hit->index]));
@@ -205,7 +205,7 @@ void RunsView::draw(const Model& model, const RunComparison& comparison, Ui& ui)
       ImGui::SetScrollY(std::clamp(ImGui::GetCursorPosY() - ImGui::GetWindowHeight(), 0.0F, top));
     if (!ImGui::IsItemVisible()) continue;
     const TimelinePicture picture =
-        stack.paint(i, cursor, (shows_clients_ || i == shown.focus) && shows_servers_ && model.shows_messages);
+        stack.paint(i, cursor, (shows_clients_ || i == shown.focus) && shows_servers_ && model.display.shows_messages);
     const Point origin{stack.left(i), y - stack.ruler()};
     draw_within(picture.sheet, origin, {0, y, area.right, y + stack.height(i)}, ui);
     ui.marks.mark(name, {origin.x + picture.layout.plot.left, y, area.right, y + stack.height(i)});

@@ -59,19 +59,19 @@ const Control* Robot::find_in_tab(const std::string& control) {
   const Panel* const panel = side_panel_of(app_, control);
   if (panel == nullptr) return nullptr;
   Model& m = model();
-  const std::tuple before(m.is_editing, m.tab, m.editor_section, m.editor_process);
-  m.is_editing = panel->name() == editor_tab;
-  if (!m.is_editing) m.tab = panel->tab();
+  const std::tuple before(m.editor.is_open, m.display.tab, m.editor.section, m.editor.process);
+  m.editor.is_open = panel->name() == editor_tab;
+  if (!m.editor.is_open) m.display.tab = panel->tab();
   for (const std::string_view owners : {"lab/clients.", "lab/populations.", "lab/nodes.override."})
-    if (control.starts_with(owners)) m.editor_process = control.substr(owners.size(), control.find('.', owners.size()) - owners.size());
+    if (control.starts_with(owners)) m.editor.process = control.substr(owners.size(), control.find('.', owners.size()) - owners.size());
   frames(3);
   for (const EditorSection& section : editor_sections) {
-    if (!m.is_editing || app_.marks().find(control) != nullptr) break;
-    m.editor_section = section.name;
+    if (!m.editor.is_open || app_.marks().find(control) != nullptr) break;
+    m.editor.section = section.name;
     frames(3);
   }
   if (const Control* const found = app_.marks().find(control)) return found;
-  std::tie(m.is_editing, m.tab, m.editor_section, m.editor_process) = before;
+  std::tie(m.editor.is_open, m.display.tab, m.editor.section, m.editor.process) = before;
   frames(3);
   return nullptr;
 }
@@ -79,27 +79,26 @@ const Control* Robot::find_in_tab(const std::string& control) {
 const Control* Robot::find_in_menu(const std::string& control) {
   const bool may_be_tool = control.find('/') == std::string::npos || control.starts_with("pane/") ||
                            control == "present/all" || control == "compare/back" || control == "by-hand/restart";
-  if (!may_be_tool || model().question) return nullptr;
-  model().palette_is_open = model().help_is_open = false;
-  model().menu = "more";
+  if (!may_be_tool || model().files.question) return nullptr;
+  model().dialog = Dialog::more_menu;
   frames(3);
   if (const Control* const found = app_.marks().find(control)) return found;
-  model().menu.clear();
+  model().close_menu();
   frames(2);
   return nullptr;
 }
 
 const Control* Robot::find(const std::string& control) {
-  if (!model().menu.empty()) frames(2);  // until it has its size and place
-  if (!model().menu.empty() && app_.marks().focus.find(control) == nullptr) {
-    model().menu.clear();
+  if (model().has_menu()) frames(2);  // until it has its size and place
+  if (model().has_menu() && app_.marks().focus.find(control) == nullptr) {
+    model().close_menu();
     frames(2);
   }
   if (const Control* const found = app_.marks().find(control)) return found;
   if (const Control* const found = find_in_menu(control)) return found;
-  if (const Screen screen = model().screen; screen != Screen::run && !model().palette_is_open) {
+  if (const Screen screen = model().screens.of_scenario(); !model().screens.is_on_run() && !model().is_open(Dialog::palette)) {
     if (control.starts_with("experiment/") || control.starts_with("compare/")) return nullptr;
-    model().go_to(Screen::run);
+    model().go_to_run();
     frames(3);
     if (const Control* const found = find(control)) return found;
     model().go_to(screen);
@@ -107,7 +106,7 @@ const Control* Robot::find(const std::string& control) {
     return nullptr;
   }
   if (const Control* const found = find_in_tab(control)) return found;
-  bool& shows_all = model().palette_is_open && control.starts_with("palette/") ? model().palette_lists_files : model().shows_more;
+  bool& shows_all = model().is_open(Dialog::palette) && control.starts_with("palette/") ? model().palette.lists_files : model().display.shows_more;
   if (std::exchange(shows_all, true)) return nullptr;
   frames(4);
   if (const Control* const found = app_.marks().find(control)) return found;
@@ -124,7 +123,7 @@ const Control* Robot::scroll_to(const std::string& control) {
     frames(2);
     return find(control);
   }
-  if (side_panel_of(app_, control) == nullptr && (model().screen == Screen::run || model().palette_is_open)) return found;
+  if (side_panel_of(app_, control) == nullptr && (model().screens.is_on_run() || model().is_open(Dialog::palette))) return found;
   const float em = platform_.fonts().em(), bottom = static_cast<float>(platform_.height()) - 1.8F * em;
   for (int notch = 0; notch < 20 && found != nullptr && found->area.bottom > bottom; ++notch) {
     compat::move_pointer(ImGui::GetIO(), found->area.left + 1, bottom - em);
@@ -231,7 +230,7 @@ float Robot::part_of_time(TrueTime at) const {
   return static_cast<float>((m.axis.position(static_cast<double>(at.ns())) - m.view.begin) / m.view.length());
 }
 
-Image Robot::picture() { return platform_.picture(Look(app_.model.theme).ground); }
+Image Robot::picture() { return platform_.picture(Look(app_.model.display.theme).ground); }
 
 bool Robot::save_png(const std::string& path) { return write_png(picture(), path); }
 

@@ -15,20 +15,17 @@ int take_screenshot(const ScreenshotOptions& options) {
     return static_cast<int>(std::lround(static_cast<double>(size) * static_cast<double>(options.scale)));
   };
   Robot robot(pixels(options.width), pixels(options.height), options.scale, find_fonts(options.font));
-  robot.model().is_scripted = !options.script.empty();
-  robot.model().theme = options.theme;
-  robot.model().catalogue = options.catalogue;
-  robot.model().real = options.real;
-  robot.model().course = options.course;
-  robot.model().is_presenting = options.presents;
+  robot.model().host.is_scripted = !options.script.empty();
+  robot.model().display.theme = options.theme;
+  robot.model().host.catalogue = options.catalogue;
+  robot.model().comparison.real = options.real;
+  robot.model().host.course = options.course;
+  if (options.presents) robot.model().show_only_stage();
   if (options.shows_course) robot.session().open_course("");
   if (options.shows_start) robot.perform("start.open");
   if (!options.scenario.empty()) robot.open(options.scenario, options.changes);
-  robot.model().shows_choose |= options.shows_choose;
-  if (!options.view.empty() && !robot.perform("view.open", options.view)) {
-    std::cerr << "lockstep-viz: --view: this build cannot read view files\n";
-    return 2;
-  }
+  if (options.shows_choose) robot.model().screens.open_page<AdviceForm>();
+  if (!options.view.empty()) robot.perform("view.open", options.view);
   robot.settle();
   if (robot.model().status == Status::failed) std::cerr << robot.model().problems;
   if (!options.view.empty() && robot.model().status == Status::empty) {

@@ -87,7 +87,7 @@ class Player {
   std::string theme(const std::string& name) {
     const std::optional<Theme> theme = theme_named(name);
     if (!theme) return fmt::format("expected dark or light, found \"{}\"", name);
-    robot_.model().theme = *theme;
+    robot_.model().display.theme = *theme;
     robot_.frames(1);
     return "";
   }
@@ -134,19 +134,19 @@ std::optional<std::string> probe(Robot& robot, const std::string& name) {
            : m.status == Status::loading ? "loading"
            : m.status == Status::empty   ? "empty"
                                          : "showing";
-  if (name == "sentence") return robot.model().is_scheduling() ? robot.model().sentence : robot.app().presenter().sentence();
-  if (name == "theme") return std::string(name_of(m.theme));
+  if (name == "sentence") return robot.model().is_scheduling() ? robot.model().by_hand.sentence : robot.app().presenter().sentence();
+  if (name == "theme") return std::string(name_of(m.display.theme));
   if (name == "scale") return std::string(name_of(m.scale));
   if (name == "playing") return m.is_playing ? "yes" : "no";
   if (name == "filter") return m.filter;
   if (name == "matches") return std::to_string(m.match_count);
   if (name == "notice") return m.notice;
-  if (name == "write-error") return m.failed_write.reason.empty() ? "none" : m.failed_write.reason;
+  if (name == "write-error") return m.files.failed_write.reason.empty() ? "none" : m.files.failed_write.reason;
   if (name == "ghost") return m.previous ? "yes" : "no";
   if (name == "selected") return m.selected ? std::to_string(*m.selected) : "none";
   if (name == "first-difference") return first_difference_in(m);
   if (name == "primitives") return std::to_string(robot.app().timeline().primitives());
-  if (name == "palette") return m.palette_is_open ? "open" : "closed";
+  if (name == "palette") return m.is_open(Dialog::palette) ? "open" : "closed";
   if (name == "reason") return m.recording ? m.recording->reason : "";
   if (name == "cursor") return seconds_of(static_cast<double>(m.cursor.at.ns()));
   if (name == "view.begin") return seconds_of(m.axis.time(m.view.begin));

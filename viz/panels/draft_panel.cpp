@@ -49,69 +49,60 @@ class DraftPanel final : public Panel {
   bool is_visible(const Model& model) const override { return model.has_recent_work(); }
 
   void add_actions(ActionList& list) override {
-    list.add({.name = "draft.restore",
-              .title = "Restore the unsaved edits of an earlier scenario",
-              .run = restore,
-              .argument_hint = "[NUMBER]"});
-    list.add({.name = "draft.discard",
-              .title = "Discard the unsaved edits of an earlier scenario",
-              .run = [](Model& model,
-                        const std::string& number) { std::erase(model.earlier_drafts, numbered(model, number)); },
-              .argument_hint = "[NUMBER]"});
-    list.add({.name = "recent.open",
-              .title = "Recent work: drafts and files",
-              .run =
-                  [](Model& model, const std::string& file) {
-                    model.shows_recent_work = file.empty() && model.has_recent_work();
-                    if (!model.has_recent_work()) model.notice = "there is no recent work";
-                    if (file.empty()) return;
-                    model.stop_presenting();
-                    model.wishes.push_back({Wish::Action::open_document, file});
-                  },
-              .argument_hint = "[FILE]"});
+    list.add(action::restore_draft, restore);
+    list.add(action::discard_draft, [](Model& model, std::optional<std::size_t> number) {
+      std::erase(model.drafts.earlier, numbered(model, number));
+    });
+    list.add(action::open_recent, [](Model& model, const std::string& file) {
+      model.close(Dialog::recent_work);
+      if (!model.has_recent_work()) model.notice = "there is no recent work";
+      if (file.empty() && model.has_recent_work()) model.dialog = Dialog::recent_work;
+      if (file.empty()) return;
+      model.stop_presenting();
+      model.wishes.push_back({Wish::Action::open_document, file});
+    });
   }
 
   void pump(Model& model) override {
-    if (!model.has_recent_work() || model.palette_is_open || std::exchange(is_closed_, false))
-      model.shows_recent_work = false;
-    if (labels_.size() > 2 * model.earlier_drafts.size()) labels_.clear();
+    if (!model.has_recent_work() || std::exchange(is_closed_, false)) model.close(Dialog::recent_work);
+    if (labels_.size() > 2 * model.drafts.earlier.size()) labels_.clear();
     if (!lab_->has_scenario() || !model.has_run()) return;
-    if (model.is_applying_view && !model.draft.empty()) return;  // the draft is being restored
+    if (model.edited.is_applying_view && !model.drafts.current.empty()) return;  // the draft is being restored
     keep_replaced_scripts(model);
-    const bool is_fix = model.tried_fix == lab_->branches().current();
+    const bool is_fix = model.by_hand.tried_fix == lab_->branches().current();
     // The address has the solution and the site its mark, so a solved puzzle is no unsaved work.
-    if (!std::exchange(was_solved_, model.is_puzzle_solved) && model.is_puzzle_solved && model.has_address &&
-        !model.draft.empty()) {
-      model.document.saved = is_fix ? drafted_ : lab_->branches().json();
-      model.draft.clear();
+    if (!std::exchange(was_solved_, model.by_hand.is_puzzle_solved) && model.by_hand.is_puzzle_solved &&
+        model.host.has_address && !model.drafts.current.empty()) {
+      model.files.document.saved = is_fix ? drafted_ : lab_->branches().json();
+      model.drafts.current.clear();
     }
     // The work in a puzzle is its solution, from which every fix can be tried again.
     if (is_fix) return;
     // By hand, the cursor tells how far the user has played.
-    const std::tuple at(model.screen, model.is_scheduling() ? model.cursor.at : TrueTime::max(),
+    const std::tuple at(model.screens.of_scenario().index(), model.is_scheduling() ? model.cursor.at : TrueTime::max(),
                         lab_->problems().empty());
-    const bool may_be_unsaved = model.document.is_download && lab_->branches().current() != 0;
+    const bool may_be_unsaved = model.files.document.is_download && lab_->branches().current() != 0;
     if (!lab_->has_unsaved_edits(model) && !may_be_unsaved) {
-      model.draft.clear();
-    } else if (model.draft.empty() || lab_->branches().json() != drafted_ || at != drafted_at_ ||
-               model.document.files != drafted_files_) {
+      model.drafts.current.clear();
+    } else if (model.drafts.current.empty() || lab_->branches().json() != drafted_ || at != drafted_at_ ||
+               model.files.document.files != drafted_files_) {
       drafted_ = lab_->branches().json();
       drafted_at_ = at;
-      drafted_files_ = model.document.files;
-      model.draft = draft_of(model, *lab_);
+      drafted_files_ = model.files.document.files;
+      model.drafts.current = draft_of(model, *lab_);
     }
   }
 
   void draw(const Model& model, Ui& ui) override {
-    if (model.shows_recent_work) return draw_dialog(model, ui);
+    if (model.is_open(Dialog::recent_work)) return draw_dialog(model, ui);
     if (const Control* const column = ui.marks.find("start/recent")) {
       begin_list("##recent-column", column->area, ImGuiWindowFlags_NoFocusOnAppearing, ui.look.panel);
       ui.words(title(), Face::strong, ui.look.ink);
       draw_list(model, ui);
       return ImGui::End();
     }
-    if (!model.earlier_drafts.empty() && model.edits.empty() && !model.is_visiting && !model.is_read_only() &&
-        model.screen == Screen::run && !model.is_presenting && !model.is_scheduling())
+    if (!model.drafts.earlier.empty() && model.edited.edits.empty() && !model.edited.is_visiting &&
+        !model.is_read_only() && model.screens.is_on_run() && !model.screens.is_presenting() && !model.is_scheduling())
       draw_bar(model, ui);
   }
 
@@ -120,11 +111,11 @@ class DraftPanel final : public Panel {
   /// window.
   void keep_replaced_scripts(Model& model) {
     if (std::exchange(openings_, model.openings) != model.openings) script_drafts_.clear();
-    if (searched_.first == lab_->branches().json() && searched_.second == model.document.saved) return;
-    searched_ = {lab_->branches().json(), model.document.saved};
-    const auto replaced = versions_with_replaced_scripts(lab_->branches(), model.document.saved);
+    if (searched_.first == lab_->branches().json() && searched_.second == model.files.document.saved) return;
+    searched_ = {lab_->branches().json(), model.files.document.saved};
+    const auto replaced = versions_with_replaced_scripts(lab_->branches(), model.files.document.saved);
     std::erase_if(script_drafts_, [&](const auto& one) {
-      if (!replaced.contains(one.first)) std::erase(model.earlier_drafts, one.second);
+      if (!replaced.contains(one.first)) std::erase(model.drafts.earlier, one.second);
       return !replaced.contains(one.first);
     });
     for (const auto& [text, version] : replaced) {
@@ -135,25 +126,24 @@ class DraftPanel final : public Panel {
   }
 
   /// The newest is number 1, and the default. Empty: there is none.
-  static std::string numbered(const Model& model, const std::string& number) {
-    const std::deque<std::string>& drafts = model.earlier_drafts;
-    for (std::size_t i = 1; i <= drafts.size(); ++i)
-      if (number.empty() || number == std::to_string(i)) return drafts[drafts.size() - i];
-    return "";
+  static std::string numbered(const Model& model, std::optional<std::size_t> number) {
+    const std::deque<std::string>& drafts = model.drafts.earlier;
+    const std::size_t index = number.value_or(1) - 1;
+    return index < drafts.size() ? drafts[drafts.size() - 1 - index] : "";
   }
 
-  static void restore(Model& model, const std::string& number) {
+  static void restore(Model& model, std::optional<std::size_t> number) {
     const std::string draft = numbered(model, number);
     if (draft.empty()) {
       model.notice = "there are no earlier edits";
       return;
     }
     model.stop_presenting();
-    model.is_editing = true;
-    model.shows_recent_work = false;
+    model.editor.is_open = true;
+    model.close(Dialog::recent_work);
     model.wishes.push_back({Wish::Action::open, draft});
     // The present edits go to the far end, so that repeated restores reach them all.
-    if (number.empty() && !model.draft.empty()) model.earlier_drafts.push_front(model.draft);
+    if (!number && !model.drafts.current.empty()) model.drafts.earlier.push_front(model.drafts.current);
   }
 
   const DraftLabel& label_for(const std::string& draft) {
@@ -209,18 +199,18 @@ class DraftPanel final : public Panel {
     scroll_column_by_drag();
     if (ImGui::IsMouseClicked(0)) is_double_click_ = ImGui::IsMouseDoubleClicked(0);
     const float wide = ImGui::GetContentRegionAvail().x;
-    const std::deque<std::string>& drafts = model.earlier_drafts;
+    const std::deque<std::string>& drafts = model.drafts.earlier;
     if (!drafts.empty()) ui.heading("Unsaved edits");
     for (std::size_t i = 1; i <= drafts.size(); ++i) {
       const DraftLabel& label = label_for(drafts[drafts.size() - i]);
-      const std::string number = std::to_string(i), suffix = i == 1 ? "" : '/' + number;
+      const std::string suffix = i == 1 ? "" : '/' + std::to_string(i);
       if (button(ui, "draft/restore" + suffix, cut_to(ui.metrics, Face::text, label.name, wide - ui.em(6)), true,
                  label.edits))
-        ui.ask("draft.restore", number);
+        ui.ask(action::restore_draft(i));
       // The second click of a double-click would hit the draft that has moved up.
       if (button_at_right(ui, "draft/discard" + suffix, "Discard") && (!is_double_click_ || ui.focus().is_pressing()))
-        ui.ask("draft.discard", number);
-      if (const auto time = model.draft_times.find(drafts[drafts.size() - i]); time != model.draft_times.end()) {
+        ui.ask(action::discard_draft(i));
+      if (const auto time = model.drafts.times.find(drafts[drafts.size() - i]); time != model.drafts.times.end()) {
         ui.quiet(time->second);
         ui.mark("draft/time" + suffix);
       }
@@ -230,12 +220,12 @@ class DraftPanel final : public Panel {
       }
       if (!label.edits.empty()) ui.quiet(cut_to(ui.metrics, Face::small, label.edits.substr(0, 400), 1.7F * wide));
     }
-    if (!model.recent_files.empty()) ui.heading("Files");
-    for (std::size_t i = 0; i < model.recent_files.size(); ++i) {
-      const std::string& file = model.recent_files[i];
+    if (!model.files.recent.empty()) ui.heading("Files");
+    for (std::size_t i = 0; i < model.files.recent.size(); ++i) {
+      const std::string& file = model.files.recent[i];
       if (button(ui, fmt::format("recent/file/{}", i + 1),
                  cut_to(ui.metrics, Face::text, file_name_in(file), wide - ui.em(1)), true, file))
-        ui.ask("recent.open", file);
+        ui.ask(action::open_recent(file));
       draw_folder(ui, file, wide);
     }
   }
@@ -247,15 +237,15 @@ class DraftPanel final : public Panel {
     ImGui::Begin("##draft", nullptr,
                  ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
                      ImGuiWindowFlags_AlwaysAutoResize | ImGuiWindowFlags_NoNav | ImGuiWindowFlags_NoFocusOnAppearing);
-    const std::size_t count = model.earlier_drafts.size();
-    const std::string label = "Restore your edits of " + label_for(model.earlier_drafts.back()).name;
+    const std::size_t count = model.drafts.earlier.size();
+    const std::string label = "Restore your edits of " + label_for(model.drafts.earlier.back()).name;
     if (button(ui, "draft/restore", cut_to(ui.metrics, Face::text, label, screen.x - ui.em(count > 1 ? 15 : 11))))
-      ui.ask("draft.restore");
+      ui.ask(action::restore_draft({}));
     ImGui::SameLine();
-    if (button(ui, "draft/discard", "Discard them")) ui.ask("draft.discard");
+    if (button(ui, "draft/discard", "Discard them")) ui.ask(action::discard_draft({}));
     if (count > 1) {
       ImGui::SameLine();
-      if (button(ui, "draft/all", fmt::format("All {}", count))) ui.ask("recent.open");
+      if (button(ui, "draft/all", fmt::format("All {}", count))) ui.ask(action::open_recent(""));
     }
     ImGui::End();
     ImGui::PopStyleColor();
@@ -263,7 +253,7 @@ class DraftPanel final : public Panel {
 
   LabDeskPtr lab_;
   Json drafted_;
-  std::tuple<Screen, TrueTime, bool> drafted_at_;
+  std::tuple<std::size_t, TrueTime, bool> drafted_at_;
   std::uint64_t openings_ = 0;
   std::pair<Json, Json> searched_;
   std::map<std::string, std::string> script_drafts_;  // by the script's text

@@ -41,7 +41,8 @@ class EditorPanel final : public Panel {
   [[nodiscard]] bool tells_end() const override { return true; }
   [[nodiscard]] bool is_busy() const override { return lab_->is_busy(); }
   void add_actions(ActionList& list) override {
-    add_lab_actions(list, lab_);
+    add_version_actions(list, lab_);
+    add_fault_actions(list, lab_);
     add_editor_actions(list, lab_);
   }
 
@@ -49,7 +50,7 @@ class EditorPanel final : public Panel {
     lab_->pump(model);
     if (!model.has_run() || !lab_->has_scenario()) return;
     unfold_news(model);
-    if (!model.is_editing || std::exchange(version_, model.version) == model.version) return;
+    if (!model.editor.is_open || std::exchange(version_, model.version) == model.version) return;
     Json json = lab_->current_run() != nullptr ? lab_->branches().json() : to_json(model.recording->scenario);
     // lab.set can put short forms there.
     if (!json["algorithm"].is_object() || !json["nodes"].is_object()) json = to_json(model.recording->scenario);
@@ -62,7 +63,7 @@ class EditorPanel final : public Panel {
   void draw(const Model& model, Ui& ui) override {
     if (!model.has_run() || !lab_->has_scenario()) return ui.quiet("Open a scenario to change its settings.");
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding,
-                        {ui.em(0.4F), model.is_touch ? ImGui::GetStyle().FramePadding.y : ui.em(0.15F)});
+                        {ui.em(0.4F), model.display.is_touch ? ImGui::GetStyle().FramePadding.y : ui.em(0.15F)});
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {ui.em(0.3F), ui.em(0.2F)});
     controls_.begin_frame();
     if (lab_->rules().is_set && !lab_->diagnosis().explanation())
@@ -87,9 +88,9 @@ class EditorPanel final : public Panel {
   /// Unfolds the section with a new fault.
   void unfold_news(Model& model) {
     const std::size_t faults = model.recording->scenario.faults.size();
-    if (std::exchange(faults_, faults) < faults) model.editor_section = "faults";
+    if (std::exchange(faults_, faults) < faults) model.editor.section = "faults";
     if (std::exchange(openings_, model.openings) != model.openings) {
-      model.editor_section = lab_->rules().is_set ? "" : "clients";
+      model.editor.section = lab_->rules().is_set ? "" : "clients";
       feedback_high_ = 0;
     }
   }
@@ -122,24 +123,26 @@ class EditorPanel final : public Panel {
   }
 
   void draw_goal_buttons(Ui& ui) {
-    if (chip(ui, "lab/goal", "What is graded", lab_->shows_goal())) ui.ask("lab.goal");
+    if (chip(ui, "lab/goal", "What is graded", lab_->shows_goal())) ui.ask(action::toggle_goal());
     if (lab_->has_counterexample()) {
       beside(ui, "Show the failing run");
-      if (button(ui, "lab/counterexample", "Show the failing run", true, "Undo leads back")) ui.ask("lab.find-failure");
+      if (button(ui, "lab/counterexample", "Show the failing run", true, "Undo leads back"))
+        ui.ask(action::find_failure());
     }
   }
 
   void draw_lock(const Scenario& shown, Ui& ui) {
     if (button(ui, "editor/lock", "Lock: " + title_of_lock(shown.algorithm) + " \u25BE", true, "Choose another lock"))
-      ui.ask("lock.choose");
+      ui.ask(action::choose_lock());
     const auto offer = [&ui](const char* mark, const std::string& label, bool is_on, const char* hint,
-                             const char* action) {
+                             const ActionOf<>& action) {
       beside(ui, is_on ? "\u2713 " + label : label);
-      if (chip(ui, mark, label, is_on, hint)) ui.ask(action);
+      if (chip(ui, mark, label, is_on, hint)) ui.ask(action());
     };
-    if (has_script_) offer("editor/lua", "Script", false, "Edit the lock's Lua code", "lua.edit");
+    if (has_script_) offer("editor/lua", "Script", false, "Edit the lock's Lua code", action::edit_lua);
     if (can_switch_renewal(shown))
-      offer("editor/renewal", "Renewal", has_renewal_, "The holder renews its lease in the background", "lock.renewal");
+      offer("editor/renewal", "Renewal", has_renewal_, "The holder renews its lease in the background",
+            action::toggle_renewal);
     draw_fencing(shown, ui);
     const std::optional<Explanation>& explanation = lab_->diagnosis().explanation();
     if (!explanation || std::none_of(explanation->thresholds.begin(), explanation->thresholds.end(),
@@ -159,7 +162,7 @@ class EditorPanel final : public Panel {
       if (toggles.add(fmt::format("editor/fencing/{}", choice.name), choice.label, choice.fencing == fencing_,
                       choice.help) &&
           choice.fencing != fencing_)
-        ui.ask("lock.fencing", choice.name);
+        ui.ask(action::set_fencing(choice.fencing));
   }
 
   static void draw_fault_tools(Ui& ui) {
@@ -169,7 +172,7 @@ class EditorPanel final : public Panel {
       const FaultTool& tool = fault_tools.at(i);
       const std::string label(tool.label);
       if (i > 0) beside(ui, label);
-      if (button(ui, fmt::format("editor/{}", tool.name), label)) ui.ask("fault.choose", std::string(tool.name));
+      if (button(ui, fmt::format("editor/{}", tool.name), label)) ui.ask(action::choose_fault_target(tool));
       if (ImGui::BeginDragDropSource()) {
         ImGui::SetDragDropPayload(fault_tool_payload, &i, sizeof i);
         ImGui::TextUnformatted(label.c_str());
@@ -180,7 +183,7 @@ class EditorPanel final : public Panel {
     }
     ImGui::PopStyleColor();
     beside(ui, "Partition two groups\u2026");
-    if (button(ui, "editor/partition", "Partition two groups\u2026")) ui.ask("partition.choose");
+    if (button(ui, "editor/partition", "Partition two groups\u2026")) ui.ask(action::choose_partition());
   }
 
   static constexpr const char* ttl = "/algorithm/ttl";

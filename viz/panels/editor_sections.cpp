@@ -50,21 +50,22 @@ bool draw_section_header(const EditorSection& section, const std::string& summar
   return is_clicked;
 }
 
-void draw_edit_choices(const char* label, const char* action, std::span<const EditChoice> choices,
+void draw_edit_choices(const char* label, const ActionOf<std::string>& set, std::span<const EditChoice> choices,
                        const std::string& chosen, Ui& ui) {
   ui.quiet(label);
   for (const EditChoice& choice : choices) {
     const bool is_on = chosen == choice.name;
     if (&choice != choices.data()) beside(ui, std::string("\u2713 ") + choice.label);
     if (chip(ui, fmt::format("editor/{}/{}", label, choice.name), choice.label, is_on, choice.help) && !is_on)
-      ui.ask(action, choice.name);
+      ui.ask(set(choice.name));
   }
 }
 
-void draw_counter(const std::string& what, const std::string& label, bool can_remove, bool can_add, Ui& ui) {
-  if (button(ui, "editor/remove-" + what, "\u2212", can_remove, "Remove a " + what)) ui.ask(what + ".remove");
+void draw_counter(const std::string& what, const std::string& label, const ActionOf<>& remove, bool can_remove,
+                  const ActionOf<>& add, bool can_add, Ui& ui) {
+  if (button(ui, "editor/remove-" + what, "\u2212", can_remove, "Remove a " + what)) ui.ask(remove());
   ImGui::SameLine();
-  if (button(ui, "editor/add-" + what, "+", can_add, "Add a " + what)) ui.ask(what + ".add");
+  if (button(ui, "editor/add-" + what, "+", can_add, "Add a " + what)) ui.ask(add());
   ImGui::SameLine();
   ui.words(label);
 }
@@ -77,7 +78,7 @@ void draw_repetition(const std::string& client, const std::string& present, Ui& 
   for (const auto& [times, label] :
        {std::pair("1", "no"), {"2", "2 times"}, {"5", "5 times"}, {"forever", "to the end"}})
     if (toggles.add(fmt::format("editor/repeat/{}", times), label, present == times))
-      ui.ask("client.repeat", client + ' ' + times);
+      ui.ask(action::repeat_steps(client, times));
 }
 
 }  // namespace
@@ -108,11 +109,11 @@ void EditorSections::show(Json json, const Scenario& scenario) {
 void EditorSections::draw(const Model& model, Ui& ui) {
   if (!scenario_.is_object()) return;
   for (const EditorSection& section : editor_sections) {
-    const bool is_open = model.editor_section == section.name;
+    const bool is_open = model.editor.section == section.name;
     const float top = ImGui::GetCursorPosY();
     if (draw_section_header(section, summaries_[section.name], is_open, ui)) {
       clicked_ = is_open ? "" : section.name;
-      ui.ask("editor.section", std::string(clicked_));
+      ui.ask(action::open_section(std::string(clicked_)));
     }
     if (!is_open) continue;
     draw_section(section.name, model, ui);
@@ -134,7 +135,7 @@ void EditorSections::draw_section(std::string_view name, const Model& model, Ui&
     draw_clients(model, ui);
     return draw_rest("/jobs/", ui, "Jobs");
   }
-  draw_edit_choices("latency", "network.latency", latency_choices, latency_, ui);
+  draw_edit_choices("latency", action::set_latency, latency_choices, latency_, ui);
   draw_rest("/network/one_way_delay", ui);
   controls_->draw_as("/network/loss", "probability of packet loss", ui);
   draw_rest("/network/", ui);
@@ -156,7 +157,7 @@ void EditorSections::draw_faults(Ui& ui) {
   const Recording* const shown = lab_->current_run();
   for (std::size_t i = 0; i < current["faults"].size(); ++i) {
     if (button(ui, fmt::format("editor/remove-fault/{}", i), "\u00D7", true, "Remove this fault"))
-      ui.ask("fault.remove", std::to_string(i));
+      ui.ask(action::remove_fault(i));
     ImGui::SameLine();
     const bool has_missed =
         shown != nullptr && i < shown->run.fault_begins.size() && shown->run.fault_begins[i] == TrueTime::max();
@@ -168,15 +169,15 @@ void EditorSections::draw_faults(Ui& ui) {
 
 void EditorSections::draw_clients(const Model& model, Ui& ui) {
   const std::vector<ClientEntry> clients = clients_in(scenario_);
-  if (button(ui, "editor/add-client", "+ Client", true, "With the last client's steps")) ui.ask("client.add");
+  if (button(ui, "editor/add-client", "+ Client", true, "With the last client's steps")) ui.ask(action::add_client());
   if (clients.empty()) return;
   auto chosen =
-      std::find_if(clients.begin(), clients.end(), [&](const auto& one) { return one.name == model.editor_process; });
+      std::find_if(clients.begin(), clients.end(), [&](const auto& one) { return one.name == model.editor.process; });
   if (chosen == clients.end()) chosen = clients.begin();
   for (const ClientEntry& client : clients) {
     beside(ui, "\u2713 " + client.name);
     if (chip(ui, "editor/client/" + client.name, client.name, &client == &*chosen))
-      ui.ask("editor.process", client.name);
+      ui.ask(action::edit_process(client.name));
   }
   controls_->draw_as(chosen->pointer + "/count", "clients", ui);
   controls_->draw_as(chosen->pointer + "/starts", "starts", ui);
@@ -189,7 +190,7 @@ void EditorSections::draw_clients(const Model& model, Ui& ui) {
   if (chip(ui, "editor/add-step", "+ Step", adds_step_, "Before the final release; \u2191 moves it"))
     adds_step_ = !adds_step_;
   beside(ui, "Remove " + chosen->name);
-  if (button(ui, "editor/remove-client", "Remove " + chosen->name)) ui.ask("client.remove", chosen->name);
+  if (button(ui, "editor/remove-client", "Remove " + chosen->name)) ui.ask(action::remove_client(chosen->name));
   if (adds_step_) draw_step_kinds(steps, does, ui);
   draw_rest(chosen->pointer + '/', ui);
 }
@@ -202,7 +203,7 @@ void EditorSections::draw_step_kinds(const Json& steps, const std::string& point
     if (kind != new_step_kinds.front()) beside(ui, label);
     if (!button(ui, "editor/new-step/" + label, label)) continue;
     const bool comes_last = !ends_with_release || kind == "acquire" || kind == "release";
-    ui.ask("step.add", fmt::format("{}/{} {}", pointer, steps.size() - (comes_last ? 0 : 1), kind));
+    ui.ask(action::add_step(pointer_to(pointer, steps.size() - (comes_last ? 0 : 1)), label));
     adds_step_ = false;
   }
 }
@@ -212,9 +213,9 @@ void EditorSections::draw_steps(const Json& steps, const std::string& pointer, U
     const Json& step = steps[i];
     if (!step.is_object() || step.empty()) continue;
     const std::string here = pointer_to(pointer, i), kind = step.begin().key();
-    if (button(ui, "editor/remove" + here, "\u00D7", true, "Remove this step")) ui.ask("step.remove", here);
+    if (button(ui, "editor/remove" + here, "\u00D7", true, "Remove this step")) ui.ask(action::remove_step(here));
     ImGui::SameLine();
-    if (button(ui, "editor/up" + here, "\u2191", i > 0, "Move this step up")) ui.ask("step.up", here);
+    if (button(ui, "editor/up" + here, "\u2191", i > 0, "Move this step up")) ui.ask(action::move_step_up(here));
     ImGui::SameLine();
     if (kind == "loop") {
       ui.words(step.contains("times") ? fmt::format("repeat {} times", step["times"].dump()) : "repeat");
@@ -232,19 +233,19 @@ void EditorSections::draw_servers(const Scenario& scenario, Ui& ui) {
   const std::string nodes = with_count(masters, scenario.service + " node");
   const bool can_add = uses_several_nodes(scenario);
   if (controls_->claim("/nodes/count") && replicas_ == 0 && (can_add || masters > 1))
-    draw_counter("node", nodes, masters > 1, can_add, ui);
+    draw_counter("node", nodes, action::remove_node, masters > 1, action::add_node, can_add, ui);
   else
     ui.words(nodes);
   if (service_of(scenario).original != nullptr) {
     const bool has_sentinel = scenario_.contains("sentinels") || (replicas_ == 0 && !scenario_.contains("cluster"));
-    draw_counter("replica", with_count(replicas_, "replica") + (has_sentinel ? ", with Sentinel" : ""), replicas_ > 0,
-                 true, ui);
+    draw_counter("replica", with_count(replicas_, "replica") + (has_sentinel ? ", with Sentinel" : ""),
+                 action::remove_replica, replicas_ > 0, action::add_replica, true, ui);
     if (replicas_ > 0 && find_algorithm(scenario.algorithm.name)->uses("wait") && controls_->claim("/algorithm/wait") &&
         chip(ui, "editor/wait", "WAIT for a replica", scenario_["algorithm"].contains("wait"),
              "A grant counts only once a replica has it"))
-      ui.ask("lock.wait");
+      ui.ask(action::toggle_wait());
     if (controls_->claim("/nodes/persistence"))
-      draw_edit_choices("persistence", "node.persistence", persistence_choices, persistence_, ui);
+      draw_edit_choices("persistence", action::set_persistence, persistence_choices, persistence_, ui);
   }
   draw_rest("/nodes/", ui);
   draw_rest("/sentinels/", ui, "Sentinels");
@@ -254,11 +255,11 @@ void EditorSections::draw_servers(const Scenario& scenario, Ui& ui) {
 void EditorSections::draw_clocks(const Model& model, Ui& ui) {
   const std::vector<std::string> owners = owners_of_clocks(lab_->parameters(), false);
   if (owners.empty()) return;
-  const bool is_known = std::find(owners.begin(), owners.end(), model.editor_process) != owners.end();
-  const std::string& chosen = is_known ? model.editor_process : owners.front();
+  const bool is_known = std::find(owners.begin(), owners.end(), model.editor.process) != owners.end();
+  const std::string& chosen = is_known ? model.editor.process : owners.front();
   for (const std::string& owner : owners) {
     if (&owner != owners.data()) beside(ui, "\u2713 " + owner);
-    if (chip(ui, "editor/clocks/" + owner, owner, owner == chosen)) ui.ask("editor.process", owner);
+    if (chip(ui, "editor/clocks/" + owner, owner, owner == chosen)) ui.ask(action::edit_process(owner));
   }
   for (const Parameter& parameter : lab_->parameters())
     if (is_clock(parameter) && parameter.group == chosen) controls_->draw(parameter, ui);
@@ -275,24 +276,24 @@ void EditorSections::draw_options(Ui& ui) {
 void EditorSections::draw_names(Ui& ui) {
   ui.quiet("Title");
   if (const auto title = fields_.draw("editor/title", scenario_.value("title", ""), ui))
-    ui.ask("scenario.title", *title);
+    ui.ask(action::set_title(*title));
   ui.quiet("Clients, servers and stores. With another name, a process draws other random numbers.");
   for (const std::string& name : names_to_edit(scenario_))
-    if (const auto typed = fields_.draw("editor/name/" + name, name, ui)) ui.ask("process.rename", name + ' ' + *typed);
+    if (const auto typed = fields_.draw("editor/name/" + name, name, ui)) ui.ask(action::rename_process(name, *typed));
 }
 
 void EditorSections::draw_run(Ui& ui) {
   controls_->draw_as("/duration", "length of the run", ui);
   if (button(ui, "lab/seed-previous", "\u2190", lab_->seed() > 0, "The previous seed (Ctrl+[)"))
-    ui.ask("lab.seed-previous");
+    ui.ask(action::previous_seed());
   ImGui::SameLine();
   ui.words(fmt::format("seed {}", lab_->seed()), Face::text, ui.look.ink);
   ui.mark("lab/seed");
   ImGui::SameLine();
-  if (button(ui, "lab/seed-next", "\u2192", true, "The next seed (Ctrl+])")) ui.ask("lab.seed-next");
+  if (button(ui, "lab/seed-next", "\u2192", true, "The next seed (Ctrl+])")) ui.ask(action::next_seed());
   beside(ui, "Next failing");
   if (button(ui, "lab/seed-violating", "Next failing", true, "Find the next seed with a violation"))
-    ui.ask("lab.seed-violating");
+    ui.ask(action::next_failing_seed());
   if (const auto& search = lab_->seed_search(); search && (!search->is_finished || !search->found))
     ui.quiet(search->is_finished ? fmt::format("No violation in the next {} seeds.", search->tried)
                                  : fmt::format("{} seeds tried\u2026", search->tried));

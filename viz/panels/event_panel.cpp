@@ -43,7 +43,7 @@ class EventPanel final : public Panel {
                                                 packed(ui.look.accent));
     ImGui::SetCursorScreenPos(start);
     const std::string name = fmt::format("events/{}", static_cast<std::ptrdiff_t>(index) - static_cast<std::ptrdiff_t>(model.cursor.fact));
-    if (invisible_button(ui, name, model.recording->narrator.phrase(index), {wide, end.y - start.y})) ui.ask("select.fact", std::to_string(index));
+    if (invisible_button(ui, name, model.recording->narrator.phrase(index), {wide, end.y - start.y})) ui.ask(action::select_event(index));
     compat::extend_content_to(end);
     ImGui::PopID();
   }

@@ -115,7 +115,7 @@ void draw_text_field(const ExerciseControl& control, const Json& scenario, Ui& u
   ui.focus().begin_field("lab/" + control.name);
   if (ImGui::InputTextWithHint(("##" + control.name).c_str(), shown.empty() ? "not set" : shown.c_str(), text.data(),
                                text.size(), ImGuiInputTextFlags_EnterReturnsTrue))
-    ui.ask("lab.set", control.pointer + '=' + text.data());
+    ui.ask(typed(action::set_setting, control.pointer + '=' + text.data()));
   ui.marks.mark_field("lab/" + control.name, control.label);
   explain_item(ui, "Type a new value and press Enter");
   if (control.is_long) return;

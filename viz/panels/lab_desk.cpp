@@ -29,13 +29,13 @@ void LabDesk::begin(Model& model) {
   file_ = shown_->scenario.file;
   Json root = model.is_read_only() ? Json::object() : to_json(shown_->scenario);
   root["seed"] = shown_->run.seed;
-  filed_ = model.experiment_file;
+  filed_ = model.files.experiment_file;
   copy_experiment(filed_, root);
   branches_ = Branches(std::move(root));
   branches_.note(0, to_hex(shown_->trace().digest()), shown_->run.violations.size());
   shows_current_ = true;
   described_ = nullptr;
-  if (model.document.saved.is_null()) model.document.saved = branches_.root();
+  if (model.files.document.saved.is_null()) model.files.document.saved = branches_.root();
   baseline_.clear();
   for (const Violation& violation : shown_->run.violations) baseline_.push_back(violation.check);
   if (!model.is_read_only()) reviewer_.open(file_, branches_.root(), baseline_);
@@ -48,7 +48,7 @@ void LabDesk::begin(Model& model) {
   shown_branch_ = 0;
   pending_view_.reset();
   pending_version_.reset();
-  if (std::exchange(pending_save_, std::nullopt)) model.save_ends_document = false;
+  if (std::exchange(pending_save_, std::nullopt)) model.files.save_ends_document = false;
   if (!model.is_read_only()) return refresh(model);
   branches_ = {};
   parameters_.clear();
@@ -69,7 +69,7 @@ void LabDesk::stop(Model& model) {
     if (model.has_run()) refresh(model);
     model.notice = "stopped; reverted to the version shown";
     if (std::exchange(pending_save_, std::nullopt)) {
-      model.save_ends_document = false;
+      model.files.save_ends_document = false;
       model.notice += ", and not saved";
     }
   }
@@ -91,9 +91,9 @@ void LabDesk::pump(Model& model) {
   notice_opening(model);
   is_by_hand_ = model.is_scheduling();
   if (stop_requests_seen_ != model.stop_requests) stop(model);
-  model.rerunning = runner_.is_busy() && meter_ ? meter_->words() : "";
-  if (model.rerunning.empty() && search_ && !search_->is_finished)
-    model.rerunning = fmt::format("seeds tried: {}", search_->tried);
+  model.edited.progress = runner_.is_busy() && meter_ ? meter_->words() : "";
+  if (model.edited.progress.empty() && search_ && !search_->is_finished)
+    model.edited.progress = fmt::format("seeds tried: {}", search_->tried);
   if (auto ran = runner_.take()) {
     if (ran->recording) {
       problems_.clear();
@@ -114,8 +114,8 @@ void LabDesk::pump(Model& model) {
     else if (pending_view_)
       apply_view(model, *std::exchange(pending_view_, std::nullopt));
   }
-  model.is_applying_view = pending_view_.has_value();
-  if (pending_save_ && !runner_.is_pending() && !model.save_awaits_outcome) save_scenario(model, *this, *std::exchange(pending_save_, std::nullopt));
+  model.edited.is_applying_view = pending_view_.has_value();
+  if (pending_save_ && !runner_.is_pending() && !model.experiment.save_awaits_outcome) save_scenario(model, *this, *std::exchange(pending_save_, std::nullopt));
   if (auto found = seeds_.take()) {
     search_ = *found;
     if (found->found) set_seed(*found->found);
@@ -126,18 +126,18 @@ void LabDesk::pump(Model& model) {
     edit(std::move(*found), counterexample_label);
     explain_failure();
   }
-  if (model.rerunning.empty() && diagnosis_.is_busy()) model.rerunning = diagnosis_.status();
+  if (model.edited.progress.empty() && diagnosis_.is_busy()) model.edited.progress = diagnosis_.status();
   if (!notice_.empty()) model.notice = std::exchange(notice_, "");
   if (has_scenario()) return tell_editing(model);
-  model.edits = model.edit_problem = model.saved_name = "";
-  model.fault_bars.clear();
-  model.has_unsaved_edits = model.can_undo = model.can_redo = false;
+  model.edited.edits = model.edited.problem = model.edited.saved_name = "";
+  model.edited.fault_bars.clear();
+  model.edited.has_unsaved_edits = model.edited.can_undo = model.edited.can_redo = false;
 }
 
 bool LabDesk::has_unsaved_edits(const Model& model) const {
   // The original needs no saving, unless Save has put another version in its place.
-  const bool has_file = model.edits_in_place() && !model.document.path.empty();
-  return has_scenario() && (branches_.current() != 0 || has_file) && branches_.json() != model.document.saved;
+  const bool has_file = model.edits_in_place() && !model.files.document.path.empty();
+  return has_scenario() && (branches_.current() != 0 || has_file) && branches_.json() != model.files.document.saved;
 }
 
 void LabDesk::tell_editing(Model& model) {
@@ -146,20 +146,20 @@ void LabDesk::tell_editing(Model& model) {
     edits_ = fmt::format("{}", fmt::join(describe_edits(branches_.root(), described_), "; "));
     new_fault_length_ = new_fault_length(described_);
   }
-  model.edits = edits_;
-  model.fault_bars = fault_bars(branches_.json(), *shown_);
-  model.new_fault_length = new_fault_length_;
-  model.has_unsaved_edits = has_unsaved_edits(model);
-  model.can_undo = branches_.can_undo();
-  model.can_redo = branches_.can_redo();
-  model.saved_name = model.can_undo || model.has_unsaved_edits || branches_.json() == model.document.saved ? model.document.name : "";
-  if (!model.saved_name.empty() && !shown_->scenario.is_counterexample &&
+  model.edited.edits = edits_;
+  model.edited.fault_bars = fault_bars(branches_.json(), *shown_);
+  model.edited.new_fault_length = new_fault_length_;
+  model.edited.has_unsaved_edits = has_unsaved_edits(model);
+  model.edited.can_undo = branches_.can_undo();
+  model.edited.can_redo = branches_.can_redo();
+  model.edited.saved_name = model.edited.can_undo || model.edited.has_unsaved_edits || branches_.json() == model.files.document.saved ? model.files.document.name : "";
+  if (!model.edited.saved_name.empty() && !shown_->scenario.is_counterexample &&
       branches_.json().value("title", Json()) != branches_.root().at("title"))
-    model.saved_name = shown_->scenario.title;  // the user's own
+    model.edited.saved_name = shown_->scenario.title;  // the user's own
   // A list of problems begins with a line that counts them.
   const std::size_t listed = problems_.find("\n  /");
   const std::size_t begin = listed == std::string::npos ? 0 : listed + 3;
-  model.edit_problem = problems_.substr(begin, problems_.find('\n', begin) - begin);
+  model.edited.problem = problems_.substr(begin, problems_.find('\n', begin) - begin);
 }
 
 void LabDesk::run_current() {
@@ -258,7 +258,7 @@ void LabDesk::choose_lock(Model& model, const std::string& name) {
       branch = branches_.nodes()[branch].parent;
       earlier.insert(earlier.begin(), &branches_.nodes()[branch].json);
     }
-    if (exercise) return with_lock_in_exercise(*exercise, scenario, name, model.is_editing, earlier);
+    if (exercise) return with_lock_in_exercise(*exercise, scenario, name, model.editor.is_open, earlier);
     // An experiment has followed each change of the servers.
     return with_lock(scenario, name, earlier, scenario.contains("experiment") ? nullptr : &version_with_own_servers(branches_));
   });
@@ -287,29 +287,18 @@ void LabDesk::apply(Model& model, const std::function<Edit(const Json&)>& operat
   edit(std::move(*result.scenario), result.note.substr(0, result.note.find(';')), std::move(gesture));
 }
 
-bool LabDesk::set(const std::string& change, const std::string& gesture, std::string& notice) {
-  if (branches_.is_empty()) {
-    notice = "nothing is open";
-    return false;
-  }
-  const ParsedChange parsed = parse_change(change);
-  if (!parsed.change) {
-    notice = parsed.error;
-    return false;
-  }
+std::string LabDesk::set(const Change& change, const std::string& gesture) {
+  if (branches_.is_empty()) return "nothing is open";
   Json json = branches_.json();
-  use_filed_form(rules(), parsed.change->pointer, branches_.root(), json);
-  if (const auto problem = make_change(*parsed.change, json)) {
-    notice = problem->pointer + ": " + message_of(*problem);
-    return false;
-  }
-  std::string name = parsed.change->pointer.substr(1);
+  use_filed_form(rules(), change.pointer, branches_.root(), json);
+  if (const auto problem = make_change(change, json)) return problem->pointer + ": " + message_of(*problem);
+  std::string name = change.pointer.substr(1);
   for (const Parameter& parameter : parameters_)
-    if (parameter.pointer == parsed.change->pointer) name = parameter.group + ", " + parameter.label;
-  const Json& value = parsed.change->value;
+    if (parameter.pointer == change.pointer) name = parameter.group + ", " + parameter.label;
+  const Json& value = change.value;
   edit(std::move(json), fmt::format("{} = {}", name, value.is_string() ? value.get<std::string>() : value.dump()),
        gesture);
-  return true;
+  return "";
 }
 
 void LabDesk::undo() {
@@ -393,12 +382,12 @@ void LabDesk::notice_opening(Model& model) {
 
 void LabDesk::visit(Model& model, RecordingPtr run) {
   if (!set_aside_)
-    set_aside_ = SetAside{shown_, branches_, shown_branch_, filed_, model.document, model.shown_path, model.draft, baseline_};
-  model.is_editing = false;
+    set_aside_ = SetAside{shown_, branches_, shown_branch_, filed_, model.files.document, model.files.shown_path, model.drafts.current, baseline_};
+  model.editor.is_open = false;
   model.show(std::move(run));
-  model.document.outside_files = set_aside_->document.outside_files;
-  model.shown_path = new_scenario_path;
-  model.is_visiting = true;
+  model.files.document.outside_files = set_aside_->document.outside_files;
+  model.files.shown_path = new_scenario_path;
+  model.edited.is_visiting = true;
   begin(model);
 }
 
@@ -407,14 +396,14 @@ void LabDesk::end_visit(Model& model) {
   SetAside kept = std::move(*set_aside_);
   set_aside_.reset();
   model.show(kept.shown);
-  model.shown_path = kept.path;
-  model.experiment_file = kept.filed;
-  std::erase(model.earlier_drafts, kept.draft);
+  model.files.shown_path = kept.path;
+  model.files.experiment_file = kept.filed;
+  std::erase(model.drafts.earlier, kept.draft);
   begin(model);
   branches_ = std::move(kept.branches);
   shown_branch_ = kept.shown_branch;
-  model.document = std::move(kept.document);
-  model.draft = kept.draft;
+  model.files.document = std::move(kept.document);
+  model.drafts.current = kept.draft;
   baseline_ = kept.baseline;
   reviewer_.open(file_, branches_.root(), baseline_);
   refresh(model);
@@ -465,8 +454,8 @@ void LabDesk::open_view(Model& model, const std::string& text) {
     model.notice = read.view ? "the view's scenario is not open" : read.problem;
     return;
   }
-  if (model.document.path.empty()) model.document.name = read.view->name;
-  std::erase_if(model.document.name, [](unsigned char c) { return c == '/' || c == '\\' || c == ':' || c < ' '; });  // it becomes part of a file's name
+  if (model.files.document.path.empty()) model.files.document.name = read.view->name;
+  std::erase_if(model.files.document.name, [](unsigned char c) { return c == '/' || c == '\\' || c == ':' || c < ' '; });  // it becomes part of a file's name
   upgrade_names(*read.view, branches_.root());
   const std::optional<Json> edited = patched(branches_.root(), read.view->overrides);
   const std::optional<Json> before = patched(branches_.root(), read.view->before.value_or(Json::array()));
@@ -474,7 +463,7 @@ void LabDesk::open_view(Model& model, const std::string& text) {
     model.notice = "the view's edits no longer apply to the scenario; see docs/upgrading.md";
     return;
   }
-  if (std::exchange(model.document.is_of_link, false)) model.document.saved = *edited;
+  if (std::exchange(model.files.document.is_of_link, false)) model.files.document.saved = *edited;
   if (!read.view->before && *edited == branches_.json() && !is_running()) return apply_view(model, *read.view);
   pending_view_ = read.view;
   if (*before == branches_.json() || !read.view->before) return show_version(*edited);

@@ -16,7 +16,7 @@
 #include "viz/rerun/parameters.hpp"
 #include "viz/rerun/review.hpp"
 #include "viz/rerun/view_file.hpp"
-#include "viz/shell/actions.hpp"
+#include "viz/shell/action_list.hpp"
 #include "viz/shell/meter.hpp"
 #include "viz/shell/model.hpp"
 
@@ -76,8 +76,8 @@ class LabDesk {
   void edit(Json json, std::string label, std::string gesture = "");
   /// Applies an editing operation to the current version, and says in the model's notice what came of it.
   void apply(Model& model, const std::function<Edit(const Json&)>& operation, std::string gesture = "");
-  /// "/algorithm/ttl=30s"; says what is wrong in `notice`.
-  bool set(const std::string& change, const std::string& gesture, std::string& notice);
+  /// Returns what is wrong.
+  std::string set(const Change& change, const std::string& gesture);
   void end_gesture() { branches_.end_gesture(); }
   void undo();
   void redo();
@@ -90,7 +90,7 @@ class LabDesk {
   void choose_lock(Model& model, const std::string& name);
   /// False: no run is under way. Else it saves once that has finished, since the expectations come from it.
   bool save_after_run(const std::string& file);
-  /// Saves once Model::save_awaits_outcome is false. Nothing: it does not save.
+  /// Saves once ExperimentState::save_awaits_outcome is false. Nothing: it does not save.
   void save_later(std::optional<std::string> file) { pending_save_ = std::move(file); }
   /// Shows the grade's counterexample if it has one. Else searches, unless the exercise's fault model has been searched.
   void find_failure();
@@ -129,7 +129,7 @@ class LabDesk {
 
   RecordingPtr shown_;  // the model's, as far as this desk knows
   std::string file_;
-  Json filed_;  // Model::experiment_file
+  Json filed_;  // FileState::experiment_file
   std::optional<SetAside> set_aside_;
   std::uint64_t openings_ = 0;
   Branches branches_;

@@ -20,7 +20,7 @@ void draw_remedies(const Explanation& explanation, Ui& ui) {
       beside(ui, remedy.what);
     if (button(ui, fmt::format("lab/remedy/{}", i), remedy.what, true,
                command_of(remedy, "Run the explained scenario")))
-      ui.ask("lab.remedy", std::to_string(i));
+      ui.ask(action::apply_remedy(i));
   }
 }
 
@@ -49,17 +49,18 @@ void draw_thresholds(const LabDesk& lab, const Explanation& explanation, Paramet
 }  // namespace
 
 void draw_diagnosis_buttons(const LabDesk& lab, bool has_violation, Ui& ui) {
-  const auto offer = [&](const std::string& name, const std::string& label, std::string_view hint) {
-    if (button(ui, "lab/" + name, label, true, hint)) ui.ask("lab." + name);
+  const auto offer = [&](const std::string& name, const std::string& label, std::string_view hint,
+                         const ActionOf<>& action) {
+    if (button(ui, "lab/" + name, label, true, hint)) ui.ask(action());
   };
   if (lab.diagnosis().is_busy()) {
-    offer("cancel", "Cancel", "Esc");
+    offer("cancel", "Cancel", "Esc", action::cancel_search);
   } else if (has_violation) {
-    offer("explain", "Explain", "Mark thresholds on the sliders, and try remedies");
+    offer("explain", "Explain", "Mark thresholds on the sliders, and try remedies", action::find_remedies);
     ImGui::SameLine();
-    offer("shrink", "Shrink", "Remove everything that the cause does not need");
+    offer("shrink", "Shrink", "Remove everything that the cause does not need", action::shrink);
   } else {
-    offer("find-failure", "Find a failure", "Search for the fewest faults that break this lock");
+    offer("find-failure", "Find a failure", "Search for the fewest faults that break this lock", action::find_failure);
   }
 }
 
@@ -68,7 +69,7 @@ void draw_diagnosis(const LabDesk& lab, ParameterControls& controls, Ui& ui) {
   if (const std::optional<Explanation>& explanation = diagnosis.explanation())
     draw_thresholds(lab, *explanation, controls, ui);
   if (!diagnosis.status().empty()) ui.quiet(diagnosis.status());
-  if (diagnosis.shrunk() && button(ui, "lab/take-shrunk", "Show the shrunk scenario")) ui.ask("lab.take-shrunk");
+  if (diagnosis.shrunk() && button(ui, "lab/take-shrunk", "Show the shrunk scenario")) ui.ask(action::show_shrunk());
   if (!diagnosis.explanation()) return;
   if (const std::string verdict = diagnosis.verdict(); !verdict.empty()) ui.quiet(verdict);
   draw_remedies(*diagnosis.explanation(), ui);

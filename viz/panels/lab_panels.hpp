@@ -20,7 +20,7 @@ std::unique_ptr<Panel> make_why_panel(StoryDeskPtr story);
 std::unique_ptr<Panel> make_hand_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_editor_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_lua_panel(LabDeskPtr lab);
-std::unique_ptr<Panel> make_partition_panel(LabDeskPtr lab);
+std::unique_ptr<Panel> make_partition_panel();
 std::unique_ptr<Panel> make_draft_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_address_panel(LabDeskPtr lab);
 /// In viz/experiment.
@@ -29,10 +29,11 @@ std::unique_ptr<Panel> make_experiment_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_schedule_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_tour_panel();
 
-void add_lab_actions(ActionList& list, const LabDeskPtr& lab);
+void add_version_actions(ActionList& list, const LabDeskPtr& lab);
+void add_fault_actions(ActionList& list, const LabDeskPtr& lab);
 void add_editor_actions(ActionList& list, const LabDeskPtr& lab);
-/// Every built-in lock, as an argument of this action.
-std::vector<Offer> lock_offers(const std::string& action);
+/// Every built-in lock, as the argument of an action.
+std::vector<Offer> lock_offers(const std::function<Intent(std::string)>& with_lock_named);
 
 // What is saved, as wishes of the model.
 std::string proposed_save_path(const Model& model, const LabDesk& lab);

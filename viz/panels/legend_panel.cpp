@@ -14,9 +14,9 @@ class LegendPanel final : public Panel {
   bool reads_trace_only() const override { return true; }
 
   void draw(const Model& model, Ui& ui) override {
-    if (model.signs.none()) return ui.quiet("Nothing is on the screen.");
-    for (std::size_t i = 0; i < model.signs.size(); ++i) {
-      if (!model.signs.test(i)) continue;
+    if (model.frame.signs.none()) return ui.quiet("Nothing is on the screen.");
+    for (std::size_t i = 0; i < model.frame.signs.size(); ++i) {
+      if (!model.frame.signs.test(i)) continue;
       const auto sign = static_cast<Sign>(i);
       const ImVec2 at = ImGui::GetCursorScreenPos();
       Sheet sheet;

@@ -19,32 +19,21 @@ class LuaPanel final : public Panel {
   [[nodiscard]] bool is_visible(const Model& /*model*/) const override { return is_open_ && has_script_; }
 
   void add_actions(ActionList& list) override {
-    list.add({.name = "lua.edit", .title = "Edit the Lua lock, or start one", .run = [this](Model& model, const auto&) {
-                is_open_ = true;
-                if (!has_script_) use(model, last_script(), "");
-              }});
-    list.add(
-        {.name = "lua.new", .title = "Test a Lua lock in a new scenario", .run = [this](Model& model, const auto&) {
-           model.stop_presenting();
-           model.wishes.push_back({.kind = Wish::Action::open, .argument = std::string(new_scenario_path)});
-           starts_at_opening_ = model.openings + 1;
-         }});
-    list.add({.name = "lua.set",
-              .title = "Replace the Lua lock's script",
-              .gesture = "type in the Lua panel",
-              .run = [this](Model& model,
-                            const std::string& text) { use(model, {.name = lock_.name, .text = text}, "lua"); },
-              .argument_hint = "SCRIPT"});
-    list.add({.name = "lua.load",
-              .title = "Use a Lua lock, given as its name and, from the next line, its script",
-              .gesture = "drop a .lua file on the window",
-              .run =
-                  [this](Model& model, const std::string& text) {
-                    const std::size_t end = std::min(text.find('\n'), text.size());
-                    is_open_ = true;
-                    use(model, {.name = text.substr(0, end), .text = text.substr(std::min(end + 1, text.size()))}, "");
-                  },
-              .argument_hint = "TEXT"});
+    list.add(action::edit_lua, [this](Model& model) {
+      is_open_ = true;
+      if (!has_script_) use(model, last_script(), "");
+    });
+    list.add(action::new_lua, [this](Model& model) {
+      model.stop_presenting();
+      model.wishes.push_back({.kind = Wish::Action::open, .argument = std::string(new_scenario_path)});
+      starts_at_opening_ = model.openings + 1;
+    });
+    list.add(action::set_lua,
+             [this](Model& model, const std::string& text) { use(model, {.name = lock_.name, .text = text}, "lua"); });
+    list.add(action::load_lua, [this](Model& model, const LuaLock& lock) {
+      is_open_ = true;
+      use(model, lock, "");
+    });
   }
 
   void pump(Model& model) override {
@@ -54,7 +43,7 @@ class LuaPanel final : public Panel {
       lab_->apply(model, with_client);
       use(model, starter_lua_lock(), "");
       // The starter is none of the user's work.
-      model.document.saved = lab_->branches().json();
+      model.files.document.saved = lab_->branches().json();
     }
     const std::optional<LuaLock> lock = lab_->has_scenario() ? lua_lock_of(lab_->branches().json()) : std::nullopt;
     has_script_ = lock.has_value();
@@ -66,15 +55,15 @@ class LuaPanel final : public Panel {
     ImGui::SameLine();
     // Two lines' room in any case, so that the text does not move while it is typed.
     const float text_top = ImGui::GetCursorPosY() + ui.em(2.3F);
-    if (model.edit_problem.empty()) {
+    if (model.edited.problem.empty()) {
       ui.quiet(lock_.name + ": every change reruns the scenario. The API is in docs/reference/lua.md.");
     } else {
-      ui.words(model.edit_problem, Face::small, ui.look.danger_text);
+      ui.words(model.edited.problem, Face::small, ui.look.danger_text);
       ui.mark("lua/error");
     }
     ImGui::SetCursorPosY(std::max(text_top, ImGui::GetCursorPosY()));
     ImGui::BeginChild("script");
-    draw_script(error_line(model.edit_problem, lock_), ui);
+    draw_script(error_line(model.edited.problem, lock_), ui);
     ImGui::EndChild();
     ui.mark("lua/script");
   }
@@ -140,9 +129,9 @@ class LuaPanel final : public Panel {
     is_typing_ = ImGui::IsItemActive();
     if (is_changed && !compat::is_pressed(Key::escape, false)) {  // Esc would take back all that was typed
       lock_.text = buffer_;
-      ui.ask("lua.set", lock_.text);
+      ui.ask(action::set_lua(lock_.text));
     }
-    if (ImGui::IsItemDeactivated()) ui.ask("lab.end-drag");
+    if (ImGui::IsItemDeactivated()) ui.ask(action::end_drag());
     if (is_typing_ && cursor_line_ != line_before) reveal(top_of(cursor_line_), line + pad);
     if (!is_typing_ && wrong_line && wrong_line != revealed_error_) reveal(top_of(*wrong_line), line + pad);
     revealed_error_ = wrong_line;

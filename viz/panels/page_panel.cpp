@@ -16,7 +16,7 @@ class PagePanel final : public Panel {
   std::string_view title() const override { return "Steps"; }
   Dock dock() const override { return Dock::side; }
   std::string_view tab() const override { return "state"; }
-  bool is_visible(const Model& model) const override { return model.shows_more; }
+  bool is_visible(const Model& model) const override { return model.display.shows_more; }
 
   void draw(const Model& model, Ui& ui) override {
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");

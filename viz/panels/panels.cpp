@@ -20,7 +20,7 @@ std::vector<std::unique_ptr<Panel>> make_panels() {
   panels.push_back(make_experiment_panel(lab));
   panels.push_back(make_hand_panel(lab));
   panels.push_back(make_lua_panel(lab));
-  panels.push_back(make_partition_panel(lab));
+  panels.push_back(make_partition_panel());
   panels.push_back(make_tour_panel());
   panels.push_back(make_schedule_panel(lab));
   panels.push_back(make_draft_panel(lab));  // these two last, to see the edits of all others

@@ -27,10 +27,10 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
   const Parameter parameter = is_held ? *held_ : present;
   const std::string name = "lab/" + parameter.name;
   const bool edited = lab_->is_edited(parameter);
-  const auto change = [&](double value) { return text_of(Change{parameter.pointer, json_value(parameter, value)}); };
+  const auto change = [&](double value) { return Change{parameter.pointer, json_value(parameter, value)}; };
   if (parameter.kind == ParameterKind::flag) {
     if (chip(ui, name, parameter.label, parameter.value >= 0.5, parameter.help))
-      ui.ask("lab.set", change(parameter.value >= 0.5 ? 0 : 1));
+      ui.ask(action::set_setting(change(parameter.value >= 0.5 ? 0 : 1)));
     return;
   }
   if (parameter.kind == ParameterKind::word) {
@@ -40,7 +40,7 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
       if (i > 0) beside(ui, "\u2713 " + parameter.words[i]);
       if (chip(ui, fmt::format("{}/{}", name, parameter.words[i]), parameter.words[i], i == now, parameter.help) &&
           i != now)
-        ui.ask("lab.set", change(static_cast<double>(i)));
+        ui.ask(action::set_setting(change(static_cast<double>(i))));
     }
     return;
   }
@@ -65,20 +65,19 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
   // Values are rounded, so the next one may be several hundredths of the slider away.
   for (int hundredths = 1; slid.step != 0 && hundredths <= 100; ++hundredths) {
     const double value = value_at(parameter, std::clamp(slid.position + slid.step * hundredths / 100.0, 0.0, 1.0));
-    if ((value - shown) * slid.step <= 0 || change(value) == change(shown)) continue;
-    ui.ask("lab.set", change(value));
+    if ((value - shown) * slid.step <= 0 || change(value).value == change(shown).value) continue;
+    ui.ask(action::set_setting(change(value)));
     break;
   }
   if (slid.changed) {
     const double value = value_at(parameter, slid.position);
-    const std::string next = change(value), before = change(shown);
     held_ = parameter;
     held_->value = value;
-    if (next != before) ui.ask("lab.drag", next);
+    if (change(value).value != change(shown).value) ui.ask(action::drag_setting(change(value)));
   }
   if (slid.released && is_held) {
     held_.reset();
-    ui.ask("lab.end-drag");
+    ui.ask(action::end_drag());
   }
 }
 
@@ -89,13 +88,13 @@ void ParameterControls::draw_field(const Parameter& parameter, Ui& ui) {
       ImGui::InputText((parameter.label + "##field").c_str(), field_->text.data(), field_->text.size(),
                        ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
   ui.marks.mark_field("lab/" + parameter.name + "/field", parameter.label);
-  if (std::string typed = field_->text.data(); is_entered && !typed.empty()) {
+  if (std::string text = field_->text.data(); is_entered && !text.empty()) {
     // A bare number keeps the unit that was shown.
     constexpr const char* numerals = "0123456789.- ";
     if (const std::string shown = value_text(parameter, parameter.value);
-        parameter.kind == ParameterKind::duration && typed.find_first_not_of(numerals) == std::string::npos)
-      typed += shown.substr(shown.find_last_of(numerals) + 1);
-    ui.ask("lab.set", parameter.pointer + '=' + typed);
+        parameter.kind == ParameterKind::duration && text.find_first_not_of(numerals) == std::string::npos)
+      text += shown.substr(shown.find_last_of(numerals) + 1);
+    ui.ask(typed(action::set_setting, parameter.pointer + '=' + text));
   }
   if (std::exchange(field_->has_had_focus, ImGui::IsItemActive()) && !ImGui::IsItemActive()) field_.reset();
 }

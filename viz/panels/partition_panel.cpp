@@ -1,7 +1,6 @@
 // A partition, by choosing two groups.
 #include <algorithm>
 #include <array>
-#include <sstream>
 
 #include "viz/editor/fault_edits.hpp"
 #include "viz/panels/lab_panels.hpp"
@@ -12,7 +11,6 @@ namespace {
 
 class PartitionPanel final : public Panel {
  public:
-  explicit PartitionPanel(LabDeskPtr lab) : lab_(std::move(lab)) {}
   [[nodiscard]] std::string_view name() const override { return "partition"; }
   [[nodiscard]] std::string_view title() const override { return "Partition"; }
   [[nodiscard]] Dock dock() const override { return Dock::over; }
@@ -20,15 +18,10 @@ class PartitionPanel final : public Panel {
   [[nodiscard]] bool is_visible(const Model& model) const override { return is_open_ && model.has_run(); }
 
   void add_actions(ActionList& list) override {
-    list.add(
-        {.name = "partition.choose", .title = "Choose two groups to partition", .run = [this](Model&, const auto&) {
-           is_open_ = true;
-           groups_ = {};
-         }});
-    list.add({.name = "partition.add",
-              .title = "Partition two groups at the cursor",
-              .run = [this](Model& model, const std::string& argument) { add(model, argument); },
-              .argument_hint = "NAMES / NAMES"});
+    list.add(action::choose_partition, [this](Model&) {
+      is_open_ = true;
+      groups_ = {};
+    });
   }
 
   void draw(const Model& model, Ui& ui) override {
@@ -48,11 +41,7 @@ class PartitionPanel final : public Panel {
     draw_group(model, 1, ui);
     ui.quiet("An empty B stands for everybody else. The partition begins at the cursor; drag its bar to move it.");
     if (button(ui, "partition/add", "Add the partition", !groups_[0].empty())) {
-      std::string names;
-      for (const std::string& name : groups_[0]) names += name + ' ';
-      names += '/';
-      for (const std::string& name : groups_[1]) names += ' ' + name;
-      ui.ask("partition.add", names);
+      ui.ask(action::add_partition({groups_[0], groups_[1]}));
       is_open_ = false;
     }
     ImGui::SameLine();
@@ -75,28 +64,12 @@ class PartitionPanel final : public Panel {
     }
   }
 
-  void add(Model& model, const std::string& argument) {
-    std::array<std::vector<std::string>, 2> groups;
-    std::istringstream in(argument);
-    std::size_t side = 0;
-    for (std::string word; in >> word;) {
-      if (word == "/")
-        side = 1;
-      else
-        groups.at(side).push_back(word);
-    }
-    lab_->apply(model, [&](const Json& scenario) {
-      return with_partition(scenario, groups[0], groups[1], model.cursor.at.since_zero());
-    });
-  }
-
-  LabDeskPtr lab_;
   bool is_open_ = false;
   std::array<std::vector<std::string>, 2> groups_;
 };
 
 }  // namespace
 
-std::unique_ptr<Panel> make_partition_panel(LabDeskPtr lab) { return std::make_unique<PartitionPanel>(std::move(lab)); }
+std::unique_ptr<Panel> make_partition_panel() { return std::make_unique<PartitionPanel>(); }
 
 }  // namespace lockstep::viz

@@ -33,7 +33,7 @@ class RangePanel final : public Panel {
                          exports::seconds(end_.ns(), 6)),
              Face::strong, ui.look.ink);
     ui.mark("range/length");
-    if (button(ui, "range/close", "Close")) ui.ask("range.clear");
+    if (button(ui, "range/close", "Close")) ui.ask(action::clear_range());
     const auto part = [&](Duration of) {
       return length > Duration(0) ? fmt::format("{} ({:.1f} %)", exports::short_length(of),
                                                 100 * static_cast<double>(of.count()) /

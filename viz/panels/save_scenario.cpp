@@ -20,13 +20,13 @@ namespace {
 
 /// In the puzzle's own file, they would solve it for every student.
 bool has_moves_of_puzzle(const Model& model, const LabDesk& lab) {
-  return course::is_puzzle(model.document.values) &&
+  return course::is_puzzle(model.files.document.values) &&
          lab.branches().json().value("faults", Json()) != lab.branches().root().value("faults", Json());
 }
 
 /// An exercise asks to remove the violations of its run, or to cause one.
 bool may_solve_exercise(const Model& model, const LabDesk& lab) {
-  const Json& values = model.document.values;
+  const Json& values = model.files.document.values;
   const Recording* const run = lab.current_run();
   return (values.contains("answer") || values.contains("goal")) && run != nullptr &&
          run->run.violations.empty() != (lab.branches().nodes().front().violations == 0);
@@ -40,17 +40,17 @@ bool needs_outcome(const LabDesk& lab) {
 }
 
 std::vector<ExperimentOutcome::Failed> false_expectations(const Model& model, const LabDesk& lab) {
-  if (!needs_outcome(lab) || model.outcome.version != lab.branches().json()) return {};
-  return model.outcome.failed;
+  if (!needs_outcome(lab) || model.experiment.outcome.version != lab.branches().json()) return {};
+  return model.experiment.outcome.failed;
 }
 
 std::string default_save_path(const Model& model, const LabDesk& lab) {
-  const std::string& path = model.document.path;
-  const bool is_puzzle = is_same_path(path, model.document.source) && has_moves_of_puzzle(model, lab);
+  const std::string& path = model.files.document.path;
+  const bool is_puzzle = is_same_path(path, model.files.document.source) && has_moves_of_puzzle(model, lab);
   if (!path.empty() && !is_lua_file_name(path) && !is_puzzle) return path;
-  if (model.experiment_file.is_null() && lab.branches().json().contains("experiment"))
+  if (model.files.experiment_file.is_null() && lab.branches().json().contains("experiment"))
     return document_name(model) + "-experiment.json";
-  return document_name(model) + (model.shown_path == new_scenario_path ? ".json" : "-edited.json");
+  return document_name(model) + (model.files.shown_path == new_scenario_path ? ".json" : "-edited.json");
 }
 
 /// A copy becomes a test of what is on the screen. A file that is edited in place, and the scenario of an experiment,
@@ -58,11 +58,11 @@ std::string default_save_path(const Model& model, const LabDesk& lab) {
 RenewedScenario version_to_save(const Model& model, const LabDesk& lab, bool is_in_place) {
   const Json &original = lab.branches().root(), &edited = lab.branches().json();
   // The texts of a run that was taken from an experiment describe that run alone.
-  RenewedScenario saved{model.shown_path == new_scenario_path ? without_old_text(original, edited) : edited};
-  const bool has_expect = model.document.values.contains("expect"), is_experiment = edited.contains("experiment");
-  if (is_experiment
-          ? has_expect && changes_between(original, edited) > 0 && (is_in_place || !model.experiment_file.is_null())
-          : edited != original && (has_expect || !is_in_place)) {
+  RenewedScenario saved{model.files.shown_path == new_scenario_path ? without_old_text(original, edited) : edited};
+  const bool has_expect = model.files.document.values.contains("expect"), is_experiment = edited.contains("experiment");
+  if (is_experiment ? has_expect && changes_between(original, edited) > 0 &&
+                          (is_in_place || !model.files.experiment_file.is_null())
+                    : edited != original && (has_expect || !is_in_place)) {
     const Recording* run = lab.current_run();
     saved = with_renewed_expectations(saved.json, (run != nullptr ? *run : *model.recording).scenario,
                                       run != nullptr && !is_cut_short(*run) ? &run->run : nullptr);
@@ -75,20 +75,20 @@ RenewedScenario version_to_save(const Model& model, const LabDesk& lab, bool is_
     note("dropped " + failed.text);
   }
   remove_expectations(saved.json, pointers);
-  if (needs_outcome(lab) && !(model.outcome.version == edited && model.outcome.is_complete))
+  if (needs_outcome(lab) && !(model.experiment.outcome.version == edited && model.experiment.outcome.is_complete))
     note("the experiment's expectations were not checked, since its runs have not finished");
-  if (model.screen == Screen::experiment)
-    add_missing_expectations(saved.json["experiment"], model.observed_expectations);
+  if (model.screens.is_on_experiment())
+    add_missing_expectations(saved.json["experiment"], model.experiment.observed_expectations);
   if (saved.note.empty() && saved.json["experiment"] != edited["experiment"]) note("it expects what the charts show");
   return saved;
 }
 
 WriteRequest request_for_scenario(const Model& model, const LabDesk& lab, const std::string& path) {
   const Json& original = lab.branches().root();
-  const bool is_in_place = model.edits_in_place() && is_same_path(path, model.document.source);
+  const bool is_in_place = model.edits_in_place() && is_same_path(path, model.files.document.source);
   const RenewedScenario saved = version_to_save(model, lab, is_in_place);
   ScenarioToSave scenario{lab.file(), original, saved.json, path, !model.edits_in_place()};
-  WriteRequest request = scenario_request(model.document, scenario);
+  WriteRequest request = scenario_request(model.files.document, scenario);
   if (request.files.empty()) return request;
   request.version = lab.branches().json();
   request.note = saved.note + (saved.note.empty() || request.note.empty() ? "" : "; ") + request.note;
@@ -109,7 +109,7 @@ WriteRequest request_for_scenario(const Model& model, const LabDesk& lab, const 
   request.warnings.push_back(
       fmt::format("These expectations no longer hold, and will be dropped: {}.", fmt::join(dropped, ", ")));
   if (!editors_form(scenario.edited, lab.file()).is_null())  // they may name a client that is gone
-    request.with_old_expectations = scenario_request(model.document, scenario).files.back().bytes;
+    request.with_old_expectations = scenario_request(model.files.document, scenario).files.back().bytes;
   return request;
 }
 
@@ -131,13 +131,13 @@ std::string proposed_save_path(const Model& model, const LabDesk& lab) {
   // A script confirms the proposal unseen, so it stays as released: the open file, unless that has texts or rules.
   const Json& opened = lab.branches().root();
   const Json expect = opened.value("expect", Json::object());
-  const bool is_plain = opened.value("title", "") == stem_of(model.shown_path) && !opened.contains("question") &&
+  const bool is_plain = opened.value("title", "") == stem_of(model.files.shown_path) && !opened.contains("question") &&
                         !opened.contains("lesson") && !lab.rules().is_set && !expect.contains("numbers") &&
                         !expect.contains("probability");
   if (model.edits_in_place() || !is_plain || lab.branches().json().contains("experiment") ||
-      !model.document.path.empty())
+      !model.files.document.path.empty())
     return default_save_path(model, lab);
-  return has_threads ? model.shown_path : stem_of(model.shown_path) + ".json";
+  return has_threads ? model.files.shown_path : stem_of(model.files.shown_path) + ".json";
 }
 
 void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
@@ -153,29 +153,31 @@ void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
   }
   const auto refuse = [&model](const std::string& reason) {
     model.notice = "not saved: " + reason;
-    model.failed_write = {"Cannot save, since " + reason + '.', true};
+    model.files.failed_write = {"Cannot save, since " + reason + '.', true};
   };
-  const Document& document = model.document;
+  const Document& document = model.files.document;
   std::optional<WriteRequest> request =
       file.empty() ? request_for_script(document, lab.branches().json()) : std::nullopt;
   if (!request) {
     if (!lab.problems().empty() || editors_form(lab.branches().json(), lab.file()).is_null())
       return refuse("this version is invalid; undo it, or fix the errors shown in the editor");
     const std::string path = file.empty() ? default_save_path(model, lab) : file;
-    if (file.empty() && path != document.path && (model.edits_in_place() || model.shown_path == new_scenario_path))
+    if (file.empty() && path != document.path &&
+        (model.edits_in_place() || model.files.shown_path == new_scenario_path))
       return ask_where_to_save(model, path);
     // A second Save does not wait.
-    model.save_awaits_outcome = !model.save_awaits_outcome && !model.is_scripted && needs_outcome(lab) &&
-                                model.outcome.version != lab.branches().json();
-    lab.save_later(model.save_awaits_outcome ? std::optional(file) : std::nullopt);
-    if (model.save_awaits_outcome) {
+    model.experiment.save_awaits_outcome = !model.experiment.save_awaits_outcome && !model.host.is_scripted &&
+                                           needs_outcome(lab) &&
+                                           model.experiment.outcome.version != lab.branches().json();
+    lab.save_later(model.experiment.save_awaits_outcome ? std::optional(file) : std::nullopt);
+    if (model.experiment.save_awaits_outcome) {
       model.notice = "saving when the experiment's runs have checked its expectations; Save again does not wait";
       return;
     }
     request = request_for_scenario(model, lab, path);
     if (request->files.empty()) return refuse(request->note);
   }
-  request->ends_document = std::exchange(model.save_ends_document, false);
+  request->ends_document = std::exchange(model.files.save_ends_document, false);
   model.wishes.push_back({.kind = Wish::Action::write, .request = std::move(*request)});
 }
 

@@ -61,7 +61,7 @@ class StatePanel final : public Panel {
       const std::string_view name = model.trace().name_of(client.client);
       const std::string_view sign = client.is_overdue ? "\u25B2 " : "";
       if (row(ui, fmt::format("state/client/{}", name), fmt::format("{}{}: {}", sign, name, client.words), look))
-        ui.ask("select.lane", std::string(name));
+        ui.ask(action::select_lane(std::string(name)));
     }
   }
 
@@ -132,7 +132,7 @@ class StatePanel final : public Panel {
       RowLook look;
       look.face = Face::small;
       look.colour = flight.changed ? ui.look.accent : flight.left ? ui.look.ink : ui.look.danger_text;
-      if (row(ui, fmt::format("state/flight/{}", i), text, look)) ui.ask("select.fact", std::to_string(flight.fact));
+      if (row(ui, fmt::format("state/flight/{}", i), text, look)) ui.ask(action::select_event(flight.fact));
     }
   }
 

@@ -25,36 +25,11 @@ class StoryPanel final : public Panel {
   bool is_busy() const override { return desk_->is_busy(); }
 
   void add_actions(ActionList& list) override {
-    list.add({"story.next",
-              "Next sentence of the narration",
-              {"J", "PageDown"},
-              "click on a sentence",
-              [this](Model& model, const std::string&) { step(model, 1); },
-              ""});
-    list.add({"story.previous",
-              "Previous sentence of the narration",
-              {"K", "PageUp"},
-              "",
-              [this](Model& model, const std::string&) { step(model, -1); },
-              ""});
-    list.add_unlisted({"story.predict",
-              "Predict first: hide the outcome and answer questions about it",
-              {"Q"},
-              "",
-              [this](Model& model, const std::string&) { if (!model.is_read_only()) start_asking(model); },
-              ""});
-    list.add_unlisted({"story.answer",
-              "Answer the question",
-              {},
-              "click on an answer",
-              [this](Model& model, const std::string& argument) { answer(model, argument); },
-              "NUMBER"});
-    list.add_unlisted({"story.go-on",
-              "Continue after an answer",
-              {"Enter"},
-              "",
-              [this](Model& model, const std::string&) { go_on(model); },
-              ""});
+    list.add(action::next_sentence, [this](Model& model) { step(model, 1); });
+    list.add(action::previous_sentence, [this](Model& model) { step(model, -1); });
+    list.add(action::toggle_prediction, [this](Model& model) { if (!model.is_read_only()) start_asking(model); });
+    list.add(action::answer_question, [this](Model& model, std::size_t option) { answer(model, option); });
+    list.add(action::next_question, [this](Model& model) { go_on(model); });
   }
 
   void pump(Model& model) override {
@@ -69,12 +44,12 @@ class StoryPanel final : public Panel {
     const Narration* narration = desk_->narration();
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");
     if (narration == nullptr) return ui.quiet("Preparing the narration\u2026");
-    if (button(ui, "story/previous", "\u2190", true, "Previous sentence (K)")) ui.ask("story.previous");
+    if (button(ui, "story/previous", "\u2190", true, "Previous sentence (K)")) ui.ask(action::previous_sentence());
     ImGui::SameLine();
-    if (button(ui, "story/next", "Next \u2192", true, "Next sentence (J)")) ui.ask("story.next");
+    if (button(ui, "story/next", "Next \u2192", true, "Next sentence (J)")) ui.ask(action::next_sentence());
     beside(ui, "Copy");
-    if (button(ui, "story/copy", "Copy", true, "Copy the narration; Ctrl+C copies the verdict or an event")) ui.ask("text.copy", "narration");
-    if (quiz_ && button(ui, "story/predict", "Stop predicting", true, "Q")) ui.ask("story.predict");
+    if (button(ui, "story/copy", "Copy", true, "Copy the narration; Ctrl+C copies the verdict or an event")) ui.ask(action::copy_text(CopiedText::narration));
+    if (quiz_ && button(ui, "story/predict", "Stop predicting", true, "Q")) ui.ask(action::toggle_prediction());
     ImGui::Dummy({1, ui.em(0.3F)});
     if (quiz_) draw_quiz(ui);
     ImGui::BeginChild("sentences", {0, 0}, false);
@@ -115,7 +90,7 @@ class StoryPanel final : public Panel {
   void draw_sentences(const Model& model, const Narration& narration, Ui& ui) {
     const std::size_t current = narration.at_fact(model.cursor.fact);
     const float wide = ImGui::GetContentRegionAvail().x;
-    if (const RowLayout layout{model.version, wide, ui.em(), model.shows_details}; std::exchange(layout_, layout) != layout)
+    if (const RowLayout layout{model.version, wide, ui.em(), model.display.shows_details}; std::exchange(layout_, layout) != layout)
       rows_.clear();
     rows_.resize(narration.sentences.size());
     for (std::size_t i = 0; i < narration.sentences.size(); ++i) {
@@ -138,12 +113,12 @@ class StoryPanel final : public Panel {
       const auto& headline = model.recording->headline;
       const bool is_headline = headline && model.recording->run.violations[*headline].at == sentence.at;
       const std::size_t cause = is_headline ? sentence.cause_begins : std::string::npos;
-      const std::string text = model.shows_details || sentence.short_text.empty()
+      const std::string text = model.display.shows_details || sentence.short_text.empty()
                                    ? sentence.text.substr(0, cause)
                                    : sentence.short_text + (is_headline ? "" : sentence.short_cause);
       if (row(ui, rows_[i].name,
               fmt::format("{}  {}{}", time_words(model, sentence.at), sign(sentence.tone), text), look))
-        ui.ask("select.fact", std::to_string(sentence.fact));
+        ui.ask(action::select_event(sentence.fact));
       rows_[i].step = ImGui::GetCursorScreenPos().y - at.y;
       if (i == current && (scrolled_to_ != current || scrolled_in_ != std::pair(model.version, ImGui::GetScrollMaxY()))) {
         ImGui::SetScrollHereY(0.4F);
@@ -172,7 +147,7 @@ class StoryPanel final : public Panel {
       if (given == Quiz::unanswered) {
         const RowLook look{.is_current = true, .colour = ui.look.ink, .edge = ui.look.accent};
         if (row(ui, fmt::format("story/answer/{}", i), question.options[i], look))
-          ui.ask("story.answer", std::to_string(i));
+          ui.ask(action::answer_question(i));
         continue;
       }
       const bool is_right = i == question.answer;
@@ -189,7 +164,7 @@ class StoryPanel final : public Panel {
     if (given != Quiz::unanswered) {
       ui.words(question.explanation);
       ui.quiet(quiz_->score());
-      if (button(ui, "story/go-on", "Continue")) ui.ask("story.go-on");
+      if (button(ui, "story/go-on", "Continue")) ui.ask(action::next_question());
     }
     ImGui::Dummy({1, ui.em(0.4F)});
   }
@@ -209,7 +184,7 @@ class StoryPanel final : public Panel {
               fmt::format("{} {} \u2192 {}", is_right ? "\u2713" : "\u2717", question.text,
                           question.options[question.answer]),
               look))
-        ui.ask("select.fact", std::to_string(question.reveal));
+        ui.ask(action::select_event(question.reveal));
     }
   }
 
@@ -259,10 +234,9 @@ class StoryPanel final : public Panel {
     version_ = model.version;
   }
 
-  void answer(Model& model, const std::string& argument) {
-    if (!quiz_ || is_over() || is_answered() || argument.empty()) return;
+  void answer(Model& model, std::size_t option) {
+    if (!quiz_ || is_over() || is_answered()) return;
     const Question& question = quiz_->questions()[question_];
-    const std::size_t option = std::strtoull(argument.c_str(), nullptr, 10);
     if (option >= question.options.size()) return;
     quiz_->answer(question_, option);
     model.hide_after(question.reveal);

@@ -64,20 +64,19 @@ class TourPanel final : public Panel {
   Dock dock() const override { return Dock::over; }
   bool is_visible(const Model& model) const override {
     // Its frame is drawn over everything, and it would take the Enter and Esc that are meant for a dialog.
-    return at_ < stops.size() && model.has_run() && !model.question && !model.has_dialog() && model.failed_write.reason.empty();
+    return at_ < stops.size() && model.has_run() && !model.files.question && !model.has_dialog() && model.files.failed_write.reason.empty();
   }
 
   void add_actions(ActionList& list) override {
-    list.add(
-        {"tour.start", "Start the one-minute tour", {}, "", [this](Model&, const std::string&) { at_ = 0; }, ""});
-    list.add({"tour.next", "Next stop of the tour", {}, "", [this](Model&, const std::string&) { ++at_; }, ""});
-    list.add({"tour.skip", "End the tour", {}, "", [this](Model&, const std::string&) { at_ = stops.size(); }, ""});
+    list.add(action::start_tour, [this](Model&) { at_ = 0; });
+    list.add(action::continue_tour, [this](Model&) { ++at_; });
+    list.add(action::end_tour, [this](Model&) { at_ = stops.size(); });
   }
 
   void draw(const Model&, Ui& ui) override {
     if (!ui.focus().is_pressing() && !compat::wants_letters(ImGui::GetIO())) {
-      if (compat::is_pressed(Key::enter, false)) ui.ask("tour.next");
-      if (compat::is_pressed(Key::escape, false)) ui.ask("tour.skip");
+      if (compat::is_pressed(Key::enter, false)) ui.ask(action::continue_tour());
+      if (compat::is_pressed(Key::escape, false)) ui.ask(action::end_tour());
     }
     const Stop& stop = stops[at_];
     const ImVec2 display = ImGui::GetIO().DisplaySize;
@@ -103,9 +102,9 @@ class TourPanel final : public Panel {
     ui.words(stop.text);
     ImGui::Dummy({1, ui.em(0.3F)});
     const bool last = at_ + 1 == stops.size();
-    if (button(ui, "tour/next", last ? "Begin" : "Next")) ui.ask("tour.next");
+    if (button(ui, "tour/next", last ? "Begin" : "Next")) ui.ask(action::continue_tour());
     ImGui::SameLine();
-    if (!last && button(ui, "tour/skip", "Skip the tour")) ui.ask("tour.skip");
+    if (!last && button(ui, "tour/skip", "Skip the tour")) ui.ask(action::end_tour());
     if (!last) ImGui::SameLine();
     ui.quiet(fmt::format("{} of {}", at_ + 1, stops.size()));
     ui.marks.mark("tour/card", {place.x, place.y, place.x + wide, place.y + ImGui::GetWindowHeight()});

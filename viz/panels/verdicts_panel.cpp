@@ -22,7 +22,7 @@ class VerdictsPanel final : public Panel {
 
   void draw(const Model& model, Ui& ui) override {
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");
-    if (!model.edit_problem.empty()) return ui.words("This version cannot be run.", Face::strong, ui.look.danger_text);
+    if (!model.edited.problem.empty()) return ui.words("This version cannot be run.", Face::strong, ui.look.danger_text);
     const Run& run = model.recording->run;
     const analysis::Verdict& verdict = model.recording->verdict;
     if (const FileVerdict of_file = file_verdict(model); !of_file.label.empty()) {
@@ -35,7 +35,7 @@ class VerdictsPanel final : public Panel {
     for (std::size_t i = 0; i < std::min(run.violations.size(), shown_max); ++i) draw_one(model, i, ui);
     if (run.violations.size() > shown_max) ui.quiet(fmt::format("and {} more", run.violations.size() - shown_max));
     if (const std::string idle = verdict.not_exercised_text(); !idle.empty()) ui.quiet("Not exercised: " + idle + ".");
-    if (button(ui, "verdicts/copy", "Copy")) ui.ask("text.copy", "verdict");
+    if (button(ui, "verdicts/copy", "Copy")) ui.ask(action::copy_text(CopiedText::verdict));
     if (run.is_real) return;
     ui.heading("This run");
     ui.quiet(fmt::format("seed {}, digest {}", run.seed, to_hex(run.trace.digest())));
@@ -54,7 +54,7 @@ class VerdictsPanel final : public Panel {
     const float wide = ImGui::GetContentRegionAvail().x;
     ImGui::SetCursorScreenPos(start);
     if (invisible_button(ui, fmt::format("verdicts/{}", number), plain_words(model, violation), {wide, end.y - start.y}))
-      ui.ask("select.fact", std::to_string(violation.fact));
+      ui.ask(action::select_event(violation.fact));
     if (ImGui::IsItemHovered())
       ImGui::GetWindowDrawList()->AddRectFilled({start.x - ui.em(0.4F), start.y}, {start.x + wide, end.y - ui.em(0.2F)},
                                                 packed(ui.look.ink.faded(0.06)), ui.em(0.25F));

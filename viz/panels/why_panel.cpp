@@ -31,24 +31,22 @@ class WhyPanel final : public Panel {
   }
 
   void add_actions(ActionList& list) override {
-    const auto add = [&](const char* name, const char* words, const char* gesture, auto act) {
-      list.add({name, words, {}, gesture,
-                [this, act](Model& model, const std::string& number) {
-                  if (is_visible(model)) act(model, static_cast<std::size_t>(std::strtoul(number.c_str(), nullptr, 10)) - 1);
-                  selected_ = model.selected;
-                },
-                *gesture == 0 ? "" : "NUMBER"});
+    const auto effect_of = [this](void (*act)(Model&, std::size_t index)) {
+      return [this, act](Model& model, std::size_t number = 1) {
+        if (is_visible(model)) act(model, number - 1);
+        selected_ = model.selected;
+      };
     };
-    add("why.next", "Explain the next violation", "", [](Model& m, std::size_t) { explain(m, m.explained_violation() + 1); });
-    add("why.previous", "Explain the previous violation", "", [](Model& m, std::size_t) { explain(m, m.explained_violation() - 1); });
-    add("why.show", "Explain a violation", "click on it", [](Model& m, std::size_t violation) {
+    list.add(action::explain_next, effect_of([](Model& m, std::size_t) { explain(m, m.explained_violation() + 1); }));
+    list.add(action::explain_previous, effect_of([](Model& m, std::size_t) { explain(m, m.explained_violation() - 1); }));
+    list.add(action::explain_violation, effect_of([](Model& m, std::size_t violation) {
       if (violation >= m.recording->run.violations.size()) return;
       explain(m, violation);
       m.set_cursor_to_fact(m.recording->run.violations[violation].fact);
       m.select(m.cursor.fact);
       m.notice = plain_words(m, m.recording->run.violations[violation]);
-    });
-    add("why.step", "Go to a step of the cause", "click on its number", [](Model& m, std::size_t index) {
+    }));
+    list.add(action::go_to_step, effect_of([](Model& m, std::size_t index) {
       if (index >= m.cause().steps.size()) return;
       const CauseStep& step = m.cause().steps[index];
       step.fact ? m.set_cursor_to_fact(*step.fact) : m.set_cursor(step.at);
@@ -56,7 +54,7 @@ class WhyPanel final : public Panel {
       if (const double at = m.axis.position(static_cast<double>(step.at.ns())); at < m.view.begin || at > m.view.end)
         m.view.reveal(m.axis, at);
       m.notice = fmt::format("{}. {}", index + 1, step.brief);
-    });
+    }));
   }
 
   void draw(const Model& model, Ui& ui) override {
@@ -65,15 +63,15 @@ class WhyPanel final : public Panel {
     const Violation& violation = violations[shown];
     ui.words(fmt::format("\u25B2 {}", plain_words(model, violation)), Face::text, ui.look.danger_text);
     if (violations.size() > 1) {
-      if (button(ui, "why/previous", "\u2190", shown > 0)) ui.ask("why.previous");
+      if (button(ui, "why/previous", "\u2190", shown > 0)) ui.ask(action::explain_previous());
       ImGui::SameLine();
-      if (button(ui, "why/next", "\u2192", shown + 1 < violations.size())) ui.ask("why.next");
+      if (button(ui, "why/next", "\u2192", shown + 1 < violations.size())) ui.ask(action::explain_next());
       ImGui::SameLine();
       ui.quiet(fmt::format("{} of {}", shown + 1, violations.size()));
     }
     ImGui::Dummy({1, ui.em(0.2F)});
     const std::vector<Reason>& reasons = desk_->reasons(model, shown);
-    ui.words(model.shows_details ? "Cause: " + desk_->cause() + "." : desk_->steps()->reason);
+    ui.words(model.display.shows_details ? "Cause: " + desk_->cause() + "." : desk_->steps()->reason);
     ui.mark("why/cause");
     for (std::size_t i = 0; i < reasons.size(); ++i) {
       const Reason& reason = reasons[i];
@@ -85,7 +83,7 @@ class WhyPanel final : public Panel {
       if (row(ui, fmt::format("why/{}", i),
               fmt::format("{}  {}", time_words(model, model.recording->fact(reason.fact).at), reason.text),
               look))
-        ui.ask("select.fact", std::to_string(reason.fact));
+        ui.ask(action::select_event(reason.fact));
     }
     ui.quiet("Blue events happen-before the violation. The others contributed, but no message links them to it.");
   }

@@ -13,7 +13,7 @@ void draw_fixes(const PuzzleState& state, Ui& ui) {
     const std::string label = (state.fix == &fixes[i] ? "\u25CF " : "\u25CB ") + fixes[i].label;
     const float room = std::max(ImGui::GetContentRegionAvail().x - ui.em(1.5F), ui.em(4));
     if (button(ui, fmt::format("puzzle/fix/{}", i + 1), wrapped(label, ui.metrics, Face::text, room)))
-      ui.ask("puzzle.fix", std::to_string(i + 1));
+      ui.ask(action::try_fix(i + 1));
   }
   if (state.fix == nullptr) return;
   if (state.reached && state.fix->is_right)
@@ -43,9 +43,9 @@ void draw_puzzle(const ScheduleDesk& desk, const Model& model, Ui& ui, bool& sho
       ui.words(fmt::format("This fix does not prevent the other violation here: {}.",
                            title_of(run.run.violations[*run.headline].check)),
                Face::text, ui.look.quiet);
-    if (model.is_puzzle_solved && (model.has_seen_course || !has_threads) &&
+    if (model.by_hand.is_puzzle_solved && (model.files.has_opened_course || !has_threads) &&
         button(ui, "puzzle/onward", "Next puzzle \u2192"))
-      ui.ask("puzzle.next");
+      ui.ask(action::next_puzzle());
     return;
   }
   std::vector<std::string> goals, moves;

@@ -53,71 +53,41 @@ Json settings_but_faults(const Scenario& scenario) {
 }  // namespace
 
 void ScheduleDesk::add_actions(ActionList& list) {
-  list.add({.name = "schedule.toggle",
-            .title = "Step by hand: hold and deliver messages, pause clients",
-            .keys = {"Shift+H"},
-            .run = [](Model& model, const std::string&) {
-              if (!model.has_run() || model.is_read_only()) return;
-              if (!model.is_scheduling()) return model.step_by_hand();
-              model.steps_by_hand = false;
-            }});
+  list.add(action::toggle_by_hand, [](Model& model) {
+    if (!model.has_run() || model.is_read_only()) return;
+    model.is_scheduling() ? model.screens.end_stepping_by_hand() : model.step_by_hand();
+  });
   using Where = std::function<std::optional<TrueTime>(const schedule::Events&, TrueTime)>;
-  const auto add = [&](const char* name, const char* title, const std::vector<std::string>& keys, const Where& where) {
-    list.add({.name = name,
-              .title = title,
-              .keys = keys,
-              .run =
-                  [this, where](Model& model, const std::string&) {
-                    if (!model.is_scheduling() || is_busy()) return;
-                    follow(model);
-                    const TrueTime now = model.cursor.at;
-                    model.set_cursor(events_->up_to(now, where(*events_, now).value_or(now)));
-                  },
-              .scope = KeyScope::by_hand});
+  const auto add = [&](const ActionOf<>& step, const Where& where) {
+    list.add(step, [this, where](Model& model) {
+      if (!model.is_scheduling() || is_busy()) return;
+      follow(model);
+      const TrueTime now = model.cursor.at;
+      model.set_cursor(events_->up_to(now, where(*events_, now).value_or(now)));
+    });
   };
-  add("schedule.next", "By hand: the next event", {"Right", "PageDown", "Down", "Enter", "J"}, &schedule::Events::next);
-  add("schedule.previous", "By hand: the previous event", {"Left", "PageUp", "Up", "Backspace", "K"},
-      &schedule::Events::previous);
-  add("schedule.skip", "By hand: skip to the next grant, release, expiry or use of the data", {"N"},
-      &schedule::Events::next_change);
-  add("schedule.advance", "By hand: advance to the next expiry or timeout", {"A"},
+  add(action::by_hand_next, &schedule::Events::next);
+  add(action::by_hand_previous, &schedule::Events::previous);
+  add(action::by_hand_skip, &schedule::Events::next_change);
+  add(action::by_hand_advance,
       [](auto& events, TrueTime now) { return events.next_deadline(now).value_or(schedule::Sentence{now}).at; });
-  add("schedule.first", "By hand: the start", {"Home"}, [](auto&, TrueTime) { return TrueTime(); });
-  add("schedule.last", "By hand: the next violation, or the end", {"End"},
-      [](auto& events, TrueTime) { return events.previous(TrueTime::max()); });
-  const auto add_move = [&](const char* name, const char* title, const char* key, schedule::Move::Kind kind) {
-    list.add({.name = name,
-              .title = title,
-              .keys = {key},
-              .gesture = "click it on the stage",
-              .run = [this, kind](Model& model, const std::string&) { choose_first(model, kind); },
-              .scope = KeyScope::by_hand});
-  };
-  add_move("schedule.hold", "Hold the first message in flight", "H", schedule::Move::Kind::hold);
-  add_move("schedule.deliver", "Deliver the first held message, or else the first in flight", "D",
-           schedule::Move::Kind::deliver);
-  list.add({.name = "schedule.restart",
-            .title = "By hand: start again without the moves",
-            .run = [this](Model& model, const std::string&) {
-              if (!model.is_scheduling() || !lab_->has_scenario() || is_busy()) return;
-              Scenario calm = model.recording->scenario;
-              std::erase_if(calm.faults, schedule::is_move);
-              Json version = lab_->branches().json();
-              version["faults"] = to_json(calm).value("faults", Json::array());
-              if (calm.faults.empty()) version.erase("faults");
-              go_on(model, puzzle_.puzzle ? lab_->branches().root() : version, "without the moves", TrueTime());
-            }});
-  list.add({.name = "puzzle.solution",
-            .title = "Puzzle: back to your solution, without a fix",
-            .run = [this](Model&, const std::string&) {
-              if (puzzle_.won && puzzle_.fix != nullptr) lab_->go_to(winning_version_);
-            }});
-  list.add({"puzzle.fix",
-            "Puzzle: try a fix",
-            {},
-            "",
-            [this](Model& model, const std::string& number) { pick_fix(model, number); },
-            "NUMBER"});
+  add(action::by_hand_first, [](auto&, TrueTime) { return TrueTime(); });
+  add(action::by_hand_last, [](auto& events, TrueTime) { return events.previous(TrueTime::max()); });
+  list.add(action::hold_message, [this](Model& model) { choose_first(model, schedule::Move::Kind::hold); });
+  list.add(action::deliver_message, [this](Model& model) { choose_first(model, schedule::Move::Kind::deliver); });
+  list.add(action::by_hand_restart, [this](Model& model) {
+    if (!model.is_scheduling() || !lab_->has_scenario() || is_busy()) return;
+    Scenario calm = model.recording->scenario;
+    std::erase_if(calm.faults, schedule::is_move);
+    Json version = lab_->branches().json();
+    version["faults"] = to_json(calm).value("faults", Json::array());
+    if (calm.faults.empty()) version.erase("faults");
+    go_on(model, puzzle_.puzzle ? lab_->branches().root() : version, "without the moves", TrueTime());
+  });
+  list.add(action::show_solution, [this](Model&) {
+    if (puzzle_.won && puzzle_.fix != nullptr) lab_->go_to(winning_version_);
+  });
+  list.add(action::try_fix, [this](Model& model, std::size_t number) { pick_fix(model, number); });
 }
 
 void ScheduleDesk::choose_first(Model& model, schedule::Move::Kind kind) {
@@ -141,7 +111,7 @@ void ScheduleDesk::open(Model& model) {
   chosen_.reset();
   destination_.reset();
   cursors_.clear();
-  model.is_puzzle_solved = false;
+  model.by_hand.is_puzzle_solved = false;
   if (model.is_read_only() || !lab_->rules().has_fault_model ||
       !course::is_puzzle(read_values_of_file(lab_->file()).json.value_or(Json())))
     return;
@@ -159,7 +129,7 @@ void ScheduleDesk::pump(Model& model) {
   if (model.awaited_view && !model.awaited_view->comparison) {
     const std::size_t fix = std::exchange(model.awaited_view, std::nullopt)->fix;
     if (model.is_scheduling()) follow(model);
-    if (puzzle_.won) pick_fix(model, std::to_string(fix));
+    if (puzzle_.won) pick_fix(model, fix);
   }
   if (!model.is_scheduling()) {
     cursors_.clear();
@@ -194,10 +164,10 @@ void ScheduleDesk::follow(Model& model) {
     if (lab_->current_run() != nullptr) winning_version_ = version;
   }
   if (puzzle_.won && (puzzle_.puzzle->fixes.empty() || (puzzle_.fix != nullptr && puzzle_.fix->is_right)))
-    model.is_puzzle_solved = true;
-  model.sentence.clear();
+    model.by_hand.is_puzzle_solved = true;
+  model.by_hand.sentence.clear();
   for (const schedule::Sentence& sentence : situation_.sentences)
-    if (sentence.at == situation_.sentences.back().at) model.sentence += sentence.text + ' ';
+    if (sentence.at == situation_.sentences.back().at) model.by_hand.sentence += sentence.text + ' ';
 }
 
 void ScheduleDesk::follow_puzzle() {
@@ -252,30 +222,29 @@ void ScheduleDesk::make(Model& model, const schedule::Move& move) {
   go_on(model, std::move(version), fmt::format("{} {}", schedule::title_of_move(move.kind), what), moved.at);
 }
 
-void ScheduleDesk::pick_fix(Model& model, const std::string& number) {
-  for (std::size_t i = 0; puzzle_.won && i < puzzle_.puzzle->fixes.size(); ++i) {
-    if (number != std::to_string(i + 1)) continue;
-    const course::Fix& fix = puzzle_.puzzle->fixes[i];
-    try {
-      const schedule::SameMoves same = schedule::with_same_moves(*puzzle_.won, fix.scenario);
-      if (same.left_out > 0)
-        model.notice =
-            fmt::format("Left out {}: this lock has no such message or process.", counted(same.left_out, "move"));
-      const RecordingPtr fixed = picture::record(same.scenario);
-      // Where it fails again, or else where the store prevents that.
-      std::optional<TrueTime> again = puzzle_.puzzle->reached_at(*fixed);
-      for (const exports::StoreAccess& access : fixed->story.accesses)
-        if (!again && !access.accepted) again = access.at;
-      go_on(model, to_json(same.scenario), fix.label,
-            again.value_or(puzzle_.puzzle->reached_at(*puzzle_.won).value_or(TrueTime()) + 100ms));
-      model.tried_fix = lab_->branches().current();
-      if (model.has_address) note_address_of_fix(model, i + 1);
-    } catch (const RunError& error) {
-      model.notice = error.what();
-    }
+void ScheduleDesk::pick_fix(Model& model, std::size_t number) {
+  if (!puzzle_.won || number == 0 || number > puzzle_.puzzle->fixes.size()) {
+    model.notice = "there is no such fix: reach a puzzle's goal first";
     return;
   }
-  model.notice = "there is no such fix: reach a puzzle's goal first";
+  const course::Fix& fix = puzzle_.puzzle->fixes[number - 1];
+  try {
+    const schedule::SameMoves same = schedule::with_same_moves(*puzzle_.won, fix.scenario);
+    if (same.left_out > 0)
+      model.notice =
+          fmt::format("Left out {}: this lock has no such message or process.", counted(same.left_out, "move"));
+    const RecordingPtr fixed = picture::record(same.scenario);
+    // Where it fails again, or else where the store prevents that.
+    std::optional<TrueTime> again = puzzle_.puzzle->reached_at(*fixed);
+    for (const exports::StoreAccess& access : fixed->story.accesses)
+      if (!again && !access.accepted) again = access.at;
+    go_on(model, to_json(same.scenario), fix.label,
+          again.value_or(puzzle_.puzzle->reached_at(*puzzle_.won).value_or(TrueTime()) + 100ms));
+    model.by_hand.tried_fix = lab_->branches().current();
+    if (model.host.has_address) note_address_of_fix(model, number);
+  } catch (const RunError& error) {
+    model.notice = error.what();
+  }
 }
 
 void ScheduleDesk::note_address_of_fix(Model& model, std::size_t number) const {
@@ -283,7 +252,7 @@ void ScheduleDesk::note_address_of_fix(Model& model, std::size_t number) const {
   view.place = {.cursor = puzzle_.puzzle->reached_at(*puzzle_.won).value_or(TrueTime()).ns()};
   view.event = -1;
   view.fix = number;
-  model.indirect_address = {linked_view(model, *lab_, view), model.openings, lab_->branches().current()};
+  model.address.indirect = {linked_view(model, *lab_, view), model.openings, lab_->branches().current()};
 }
 
 void ScheduleDesk::go_on(Model& model, Json version, std::string label, TrueTime at) {

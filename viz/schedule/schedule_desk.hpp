@@ -70,7 +70,7 @@ class ScheduleDesk {
   void follow_puzzle();
   void describe(TrueTime at);
   void make(Model& model, const schedule::Move& move);
-  void pick_fix(Model& model, const std::string& number);
+  void pick_fix(Model& model, std::size_t number);
   void note_address_of_fix(Model& model, std::size_t number) const;
   void go_on(Model& model, Json version, std::string label, TrueTime at);
 

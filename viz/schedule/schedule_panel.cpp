@@ -2,7 +2,6 @@
 #include <fmt/ranges.h>
 
 #include <set>
-#include <sstream>
 
 #include "lab/analysis/index/wording.hpp"
 #include "lab/report/stage/pen.hpp"
@@ -100,12 +99,11 @@ class SchedulePanel final : public ByHandPanel {
   }
 
   /// A fault by hand is a move at the cursor, so the menu of faults has those.
-  bool takes_over(Model& model, std::string_view action, const std::string& argument) override {
-    if (action != "hand.open") return false;
-    std::string time, name;
-    std::istringstream(argument) >> time >> name;
-    menu_of_ = name == "-" ? "" : name;
-    model.menu = "moves";
+  bool takes_over(Model& model, const Intent& intent) override {
+    const auto* const place = intent.arguments_of(action::open_fault_menu);
+    if (place == nullptr) return false;
+    menu_of_ = std::get<std::optional<std::string>>(*place).value_or("");
+    model.dialog = Dialog::move_menu;
     return true;
   }
 
@@ -130,12 +128,12 @@ class SchedulePanel final : public ByHandPanel {
 
   void draw_stage(const Model& model, Ui& ui, const Area& area) override {
     if (desk_.run() == nullptr) return;
-    Area stage = area.grown(model.is_small ? 0 : -ui.em(0.4F));
-    if (model.is_presenting) {
+    Area stage = area.grown(model.frame.is_small ? 0 : -ui.em(0.4F));
+    if (model.screens.is_presenting()) {
       const Area words{stage.left, stage.bottom - stage.height() / 7, stage.right, stage.bottom};
       stage.bottom = words.top;
       Sheet sheet;
-      stage::write_paragraph({sheet, ui.em()}, words, model.sentence, std::max(ui.em(), words.height() / 3),
+      stage::write_paragraph({sheet, ui.em()}, words, model.by_hand.sentence, std::max(ui.em(), words.height() / 3),
                              ui.look.ink);
       draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
     }
@@ -207,7 +205,7 @@ class SchedulePanel final : public ByHandPanel {
     ImGui::EndGroup();
     ui.mark("code/" + name);
     if (ImGui::IsItemHovered() && ImGui::IsMouseReleased(ImGuiMouseButton_Right))
-      ui.ask("hand.open", fmt::format("{} {}", desk_.situation().at.ns(), name));
+      ui.ask(action::open_fault_menu(desk_.situation().at, name, {}));
     take_dropped_fault(ui, item_area(), name, desk_.situation().at.since_zero());
   }
 
@@ -269,12 +267,13 @@ class SchedulePanel final : public ByHandPanel {
                       fmt::format("In {}: {}", exports::short_length(now.deadline->at - now.at), now.deadline->text),
                       wide, ui.look.ink);
     ImGui::SameLine(right - wide);
-    if (button(ui, "by-hand/advance", "Advance", true, "Let everything run until then (A)")) ui.ask("schedule.advance");
+    if (button(ui, "by-hand/advance", "Advance", true, "Let everything run until then (A)"))
+      ui.ask(action::by_hand_advance());
   }
 
   void draw_warnings(const Model& model, Ui& ui) const {
     const Recording& run = *desk_.run()->recording;
-    for (const std::string& text : {model.edit_problem, model.notice, model.rerunning})
+    for (const std::string& text : {model.edited.problem, model.notice, model.edited.progress})
       if (!text.empty()) ui.words(text, Face::text, ui.look.fault);
     if (const auto missed = std::count(run.run.fault_begins.begin(), run.run.fault_begins.end(), TrueTime::max());
         missed > 0)

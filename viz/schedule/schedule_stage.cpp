@@ -145,7 +145,7 @@ void ScheduleStage::draw(ScheduleDesk& desk, Ui& ui, const Area& area) {
         is_pressed(drawn.layout.boxes[box], label) ||
         is_pressed(Area{clock.x, clock.y, clock.x, clock.y}.grown(0.5F * letters), label) ||
         (drawn.layout.boxes[box].contains(pointer) && ImGui::IsMouseReleased(ImGuiMouseButton_Right)))
-      ui.ask("hand.open", fmt::format("{} {}", now.at.ns(), name));
+      ui.ask(action::open_fault_menu(now.at, name, {}));
   }
   mesh_.draw(boxes_, *ImGui::GetWindowDrawList(), {}, ui.fonts);
   draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);

@@ -56,37 +56,35 @@ App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_pane
   present_.add_actions(actions_);
   add_start_actions(actions_);
   add_workspace_actions();
-  actions_.add({"puzzle.next", "The next puzzle", {}, "", [this](Model& m, const std::string&) { if (has_threads) course_.open_next_puzzle(m); else m.host_request = "next-puzzle"; }, ""});
-  actions_.add_unlisted({"scenario.save-and-new", "Save, then start a new scenario", {}, "", [this](Model& m, const std::string&) { m.save_ends_document = true; perform("lab.save"); }, ""});
+  actions_.add(action::next_puzzle, [this](Model& m) {
+    if (has_threads) return course_.open_next_puzzle(m);
+    m.host_request = HostRequest::next_puzzle;
+  });
+  actions_.add(action::save_and_new, [this](Model& m) {
+    m.files.save_ends_document = true;
+    perform(action::save(""));
+  });
   add_copy_actions(actions_, present_);
-  if (has_advice()) actions_.add({"choose.open", "Which TTL do I need?", {}, "", [](Model& m, const std::string&) { if (has_threads) m.shows_choose = true; else m.host_request = "choose"; }, ""});
+  if (has_advice())
+    actions_.add(action::open_advice, [](Model& m) {
+      if (has_threads) return m.screens.open_page<AdviceForm>();
+      m.host_request = HostRequest::advice;
+    });
   for (const auto& panel : panels_) {
-    Panel* const which = panel.get();
-    if (which->dock() != Dock::over)
-      actions_.add({fmt::format("panel.{}", which->name()),
-                    fmt::format("Panel: {}", which->title()),
-                    {},
-                    "",
-                    [this, which](Model& m, const std::string&) {
-                      m.shows_panels = true;
-                      m.is_presenting = false;
-                      if (which->tab() != which->name()) m.shows_more = true;
-                      open_tab(*which);
-                    },
-                    ""});
-    which->add_actions(actions_);
+    if (panel->dock() != Dock::over) add_tab_action(*panel);
+    panel->add_actions(actions_);
   }
 }
 
 void App::open_tab(const Panel& panel) {
-  model.go_to(Screen::run);
+  model.go_to_run();
   lower_tab_ = panel.dock() == Dock::below ? panel.name() : "";
   if (panel.name() == by_hand_tab) return model.is_scheduling() ? void() : model.step_by_hand();
-  model.steps_by_hand = false;
+  model.screens.end_stepping_by_hand();
   if (panel.dock() == Dock::below) return;
   if (panel.name() == editor_tab) return model.open_editor();
-  model.is_editing = false;
-  model.tab = panel.tab();
+  model.editor.is_open = false;
+  model.display.tab = panel.tab();
 }
 
 Panel* App::panel(std::string_view name) {
@@ -100,34 +98,43 @@ bool App::is_shown(const Panel& panel) const {
   return panel.is_visible(model) && !(model.hides_end() && panel.tells_end());
 }
 
-bool App::perform(const std::string& action, const std::string& argument) {
-  const Action* found = actions_.find(action);
-  if (found == nullptr) return false;
-  if (action != "focus.set") model.notice.clear();
+bool App::perform(std::string_view name, std::string arguments) {
+  const Action* const found = actions_.find(name);
+  if (found != nullptr) perform(typed(*found->info, std::move(arguments)));
+  return found != nullptr;
+}
+
+void App::perform(Intent intent) {
+  const Action& wanted = actions_.at(*intent.action);
+  if (!intent.is(action::set_focus)) model.notice.clear();
+  if (const auto* const text = std::any_cast<TypedArguments>(&intent.arguments)) {
+    std::any values;
+    if (std::string problem = wanted.read(text->text, values); !problem.empty()) {
+      model.notice = std::move(problem);
+      return;
+    }
+    intent.arguments = std::move(values);
+  }
   // What a student hands in is the solution of a puzzle, and not the fix that is being tried.
-  if (model.is_scheduling() && (action == "lab.save" || action == "scenario.save-as" || action == "view.link" || action == "view.save")) perform("puzzle.solution");
-  if (model.screen != Screen::run && panel("experiment")->takes_over(model, action, argument)) return true;
-  if (model.is_scheduling() && by_hand().takes_over(model, action, argument)) return true;
-  const bool moves_view = action.starts_with("view.zoom") || action.starts_with("view.pan") || action.starts_with("view.scroll") ||
-                          action.starts_with("view.fit") || action == "view.positions";
-  found->run(moves_view ? timeline_model() : model, argument);
-  return true;
+  if (model.is_scheduling() && wanted.info->kind == ActionKind::saves_scenario) perform(action::show_solution());
+  if (!model.screens.is_on_run() && panel("experiment")->takes_over(model, intent)) return;
+  if (model.is_scheduling() && by_hand().takes_over(model, intent)) return;
+  wanted.run(wanted.info->kind == ActionKind::moves_view ? timeline_model() : model, intent.arguments);
 }
 
 void App::do_intents() {
-  for (const Intent& intent : outbox_.take())
-    if (!perform(intent.action, intent.argument)) model.notice = fmt::format("unknown action {}", intent.action);
+  for (Intent& intent : std::exchange(intents_, {})) perform(std::move(intent));
 }
 
 bool App::is_busy() const {
-  return so_far_.is_busy() || (model.palette_is_open && gallery_.is_busy()) || (model.shows_course && course_.is_busy()) || (advice_ && model.shows_choose && advice_->is_busy()) ||
+  return so_far_.is_busy() || (model.is_open(Dialog::palette) && gallery_.is_busy()) || (model.screens.shows_course() && course_.is_busy()) || (advice_ && model.screens.shows_advice() && advice_->is_busy()) ||
          std::any_of(panels_.begin(), panels_.end(), [](const auto& panel) { return panel->is_busy(); });
 }
 
 bool App::is_moving() const {
-  return (model.is_playing && !model.shows_course && !model.shows_choose) || fonts_.lacks_glyphs() || !outbox_.empty() || !told_keys_.empty() || !model.wishes.empty() ||
-         (model.shows_course && course_.is_moving()) ||
-         (model.shows(Pane::stage) && model.screen == Screen::run && !model.shows_page() && !model.is_scheduling() && present_.is_moving());
+  return (model.is_playing && !model.screens.shows_page()) || fonts_.lacks_glyphs() || !intents_.empty() || !told_keys_.empty() || !model.wishes.empty() ||
+         (model.screens.shows_course() && course_.is_moving()) ||
+         (model.shows(Pane::stage) && model.screens.is_on_run() && !model.screens.shows_page() && !model.is_scheduling() && present_.is_moving());
 }
 
 void App::splitter(Ui& ui, const char* name, const Area& area, bool is_upright, float& part, float whole) {
@@ -153,7 +160,7 @@ std::vector<Panel*> App::tabs_at(Dock place, bool is_narrow) const {
   std::vector<Panel*> tabs;
   for (const auto& panel : panels_)
     if ((is_narrow ? panel->dock() != Dock::over : panel->dock() == place) && panel->tab() == panel->name() && is_shown(*panel) &&
-        (model.shows_more || !panel->is_advanced() || panel->name() == model.tab))
+        (model.display.shows_more || !panel->is_advanced() || panel->name() == model.display.tab))
       tabs.push_back(panel.get());
   return tabs;
 }
@@ -180,7 +187,7 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow) {
   ImGui::SetCursorPos({ui.em(0.6F), ui.em(0.4F)});
   const Panel* open = tabs.front();
   for (const Panel* panel : tabs)  // those below come last
-    if (panel->name() == lower_tab_ || panel->name() == (model.is_editing ? editor_tab : model.tab)) open = panel;
+    if (panel->name() == lower_tab_ || panel->name() == (model.editor.is_open ? editor_tab : model.display.tab)) open = panel;
   if (model.is_scheduling()) open = &by_hand();
   const float high = ui.touchable(ui.em(1.5F));
   float x = ui.em(0.6F), y = ui.em(0.4F);
@@ -195,7 +202,7 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow) {
     ImGui::SetCursorPos({x, y});
     const ImVec2 at{ImGui::GetCursorScreenPos().x, ImGui::GetCursorScreenPos().y + (high - ui.em(1.5F)) / 2};
     if (invisible_button(ui, panel->name() == by_hand_tab ? "by-hand" : fmt::format("tab/{}", panel->name()), title, {wide, high}))
-      ui.ask(fmt::format("panel.{}", panel->name()));
+      ui.ask(action::open_panel(std::string(panel->name())));
     const Colour colour = is_open ? ui.look.ink : ImGui::IsItemHovered() ? ui.look.quiet : ui.look.faint;
     ImGui::GetWindowDrawList()->AddText(ui.fonts.of(Face::text), ui.fonts.size(Face::text), at, packed(colour),
                                         title.c_str());
@@ -231,7 +238,7 @@ void App::draw_course(Ui& ui, const Area& area) {
   // Type of 24 px at 1080p.
   const Fonts fonts = fonts_.enlarged(std::floor(std::min(area.width() / 64, area.bottom / 33)));
   const LoadedFontMetrics metrics(fonts);
-  Ui large{fonts, metrics, ui.look, marks_, outbox_};
+  Ui large{fonts, metrics, ui.look, marks_, intents_};
   const ImGuiStyle usual = ImGui::GetStyle();
   apply_look(ui.look, fonts.em());
   course_.draw(model, large, area, frame_seconds_);
@@ -243,19 +250,19 @@ void App::draw_timeline_and_panels(Ui& ui, Area middle) {
   const bool is_narrow = width <= ui.em(50);
   if (!std::exchange(had_range_, model.range.has_value()) && model.range) open_tab(*panel("range"));
   // The other tabs need their whole height.
-  const bool lists_cause_beside = model.shows_panels && !is_narrow && !model.is_editing && model.tab == "story";
-  if (model.shows_panels && !is_narrow) {
+  const bool lists_cause_beside = model.display.shows_panels && !is_narrow && !model.editor.is_open && model.display.tab == "story";
+  if (model.display.shows_panels && !is_narrow) {
     const float wide = std::clamp(width * side_part_, ui.em(model.is_scheduling() ? 23 : 19), width * 0.6F);
     const Area side{width - wide, middle.top, width, middle.bottom};
     middle.right = side.left - gap;
     draw_tabs(ui, Dock::side, lists_cause_beside ? draw_cause_list(model, ui, side, false) : side);
     splitter(ui, "splitter/side", {middle.right, side.top, side.left, side.bottom}, true, side_part_, width);
   }
-  const bool has_below = model.shows_panels && !model.is_scheduling() && !tabs_at(Dock::below, is_narrow).empty();
+  const bool has_below = model.display.shows_panels && !model.is_scheduling() && !tabs_at(Dock::below, is_narrow).empty();
   const Area all = middle;
   const float high = all.height() * below_part_;
   if (has_below) middle.bottom = all.bottom - high - gap;
-  const bool has_caption = !lists_cause_beside && !model.is_small && model.shows(Pane::timeline);
+  const bool has_caption = !lists_cause_beside && !model.frame.is_small && model.shows(Pane::timeline);
   draw_panes(ui, has_caption ? draw_cause_list(model, ui, middle, true) : middle);
   if (!has_below) return;
   const Area below{all.left, all.bottom - high, all.right, all.bottom};
@@ -266,19 +273,19 @@ void App::draw_timeline_and_panels(Ui& ui, Area middle) {
 }
 
 void App::draw_screen(Ui& ui, Area area) {
-  if (advice_ && model.shows_choose) return advice_->draw(model, ui, area);
-  if (model.shows_course) return draw_course(ui, area);
+  if (advice_ && model.screens.shows_advice()) return advice_->draw(model, ui, area);
+  if (model.screens.shows_course()) return draw_course(ui, area);
   const bool has_picture = model.status != Status::failed && model.has_run();
-  if (has_picture && model.is_presenting) {
+  if (has_picture && model.screens.is_presenting()) {
     if (model.shows_start()) area = draw_start_screen(model, ui, area);
     draw_stage_pane(ui, area);
     return draw_notice_on_stage(model, ui, area);
   }
   // By hand there is no headline, which tells how the run ends.
-  if (has_picture && model.is_scheduling()) return model.is_small ? draw_small_by_hand(ui, area) : draw_timeline_and_panels(ui, area);
+  if (has_picture && model.is_scheduling()) return model.frame.is_small ? draw_small_by_hand(ui, area) : draw_timeline_and_panels(ui, area);
   const Area line{0, area.bottom - ui.em(1.6F), area.right, area.bottom}, headline{0, area.top, area.right, area.top + ui.em(4.9F)};
   draw_bottom_line(model, ui, line);
-  if (has_picture && model.screen != Screen::run) {
+  if (has_picture && !model.screens.is_on_run()) {
     const Column page("screen", {0, area.top, area.right, line.top});
     return panel("experiment")->draw(model, ui);
   }
@@ -293,15 +300,15 @@ void App::draw_overlays(Ui& ui, const Area& window) {
   const auto draw_panel = [&](std::string_view name) {
     if (is_shown(*panel(name))) panel(name)->draw(model, ui);
   };
-  if (!model.shows_page() || model.shows_recent_work) draw_panel("draft");
-  if (!model.shows_page() && model.screen == Screen::run && !model.is_presenting && !model.is_scheduling())
+  if (!model.screens.shows_page() || model.is_open(Dialog::recent_work)) draw_panel("draft");
+  if (!model.screens.shows_page() && model.screens.is_on_run() && !model.screens.is_presenting() && !model.is_scheduling())
     for (const auto& panel : panels_)
       if (panel->dock() == Dock::over && panel->name() != "draft" && panel->name() != "hand") draw_panel(panel->name());
-  if (model.palette_is_open || model.help_is_open || (model.menu == "moves" && !model.is_scheduling())) model.menu.clear();
+  if (!model.is_scheduling()) model.close(Dialog::move_menu);
   draw_panel("hand");
-  if (model.menu == "moves") by_hand().draw_menu(ui);
-  if (model.menu == "more") draw_more_menu(model, ui, window.width());
-  if (advice_ && model.shows_choose) advice_->draw_menu(model, ui);
+  if (model.is_open(Dialog::move_menu)) by_hand().draw_menu(ui);
+  if (model.is_open(Dialog::more_menu)) draw_more_menu(model, ui, window.width());
+  if (advice_ && model.screens.shows_advice()) advice_->draw_menu(model, ui);
   draw_help(model, ui, actions_, window);
   draw_palette(model, ui, actions_, window, gallery_);
   draw_confirmation(model, ui, window);
@@ -309,22 +316,22 @@ void App::draw_overlays(Ui& ui, const Area& window) {
 
 void App::frame(float width, float height, double seconds) {
   frame_seconds_ = seconds;
-  model.is_pointer_down = ImGui::IsAnyMouseDown();
-  model.is_small = width <= 50 * fonts_.em() || height < 30 * fonts_.em();
+  model.frame.is_pointer_down = ImGui::IsAnyMouseDown();
+  model.frame.is_small = width <= 50 * fonts_.em() || height < 30 * fonts_.em();
   const std::vector<Chord> shortcuts = keys_of_frame();
   for (const auto& panel : panels_) panel->pump(model);
   so_far_.pump(model);
   course_.note_puzzle(model);
   model.advance(seconds);
-  const Look look(model.theme);
+  const Look look(model.display.theme);
   apply_look(look, fonts_.em());
-  Ui ui{fonts_, metrics_, look, marks_, outbox_};
-  if (model.is_touch) {
+  Ui ui{fonts_, metrics_, look, marks_, intents_};
+  if (model.display.is_touch) {
     ui.touch_height = std::ceil(40 * fonts_.scale());
     ImGui::GetStyle().FramePadding.y = (ui.touch_height - fonts_.size(Face::text)) / 2;
   }
   marks_.clear();
-  const std::tuple screen(model.shows_course, course_.session() != nullptr, model.shows_choose, model.screen, model.openings);
+  const std::tuple screen(model.screens.shown().index(), course_.session() != nullptr, model.openings);
   if (std::exchange(screen_, screen) != screen) marks_.focus.restart();
 
   begin_whole_window(width, height);

@@ -29,8 +29,9 @@ class App {
 
   const ActionList& actions() const { return actions_; }
   const Marks& marks() const { return marks_; }
-  /// Does an action by name, as a script does; false when there is none of that name.
-  bool perform(const std::string& action, const std::string& argument = "");
+  /// As a script names an action; false when there is none of that name.
+  bool perform(std::string_view name, std::string arguments = "");
+  void perform(Intent intent);
 
   /// Draws one frame. Needs: between ImGui::NewFrame and ImGui::Render. `seconds`: since the last frame.
   void frame(float width, float height, double seconds);
@@ -63,6 +64,7 @@ class App {
   std::vector<Chord> keys_of_frame();
   void take_shortcut(Chord chord);
   void add_workspace_actions();
+  void add_tab_action(const Panel& panel);
   void draw_course(Ui& ui, const Area& area);
   void draw_screen(Ui& ui, Area area);
   void draw_overlays(Ui& ui, const Area& window);
@@ -79,9 +81,15 @@ class App {
 
   const Fonts& fonts_;
   LoadedFontMetrics metrics_;
+  struct TabAction {
+    explicit TabAction(const Panel& panel);
+    std::string name, title;
+    ActionOf<> action;
+  };
+  std::deque<TabAction> tab_actions_;  // action::open_panel under a name for each panel
   ActionList actions_;
   Marks marks_;
-  Outbox outbox_;
+  std::vector<Intent> intents_;
   std::deque<Chord> told_keys_;
   bool keys_are_told_ = false;
   TimelineView timeline_;
@@ -94,7 +102,7 @@ class App {
   std::string lower_tab_;       // of Dock::below; empty: one of the side was opened since
   bool had_range_ = false;
   double frame_seconds_ = 0;
-  std::tuple<bool, bool, bool, Screen, std::uint64_t> screen_;  // tells one screen from the next
+  std::tuple<std::size_t, bool, std::uint64_t> screen_;  // tells one screen from the next
   float upper_part_ = 0.58F;    // of the panes' height
   float code_part_ = 0.48F;     // of their width
   float side_part_ = 0.25F;     // of the width

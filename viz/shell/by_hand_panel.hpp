@@ -5,7 +5,7 @@
 
 namespace lockstep::viz {
 
-/// It is open exactly while Model::steps_by_hand.
+/// It is open exactly while Screens::is_by_hand().
 inline constexpr std::string_view by_hand_tab = "schedule";
 
 struct TextSection {

@@ -59,9 +59,9 @@ CausePage page_of(const Model& model, const Ui& ui, float width, bool is_compact
   if (!is_compact || model.explained) write(cause.reason, Face::small, ui.look.ink, ui.em(0.6F));
   for (const CauseStep& step : cause.steps) {
     const float top = page.height;
-    write(is_compact            ? with_process(model, step)
-          : model.shows_details ? step.text
-                                : step.brief,
+    write(is_compact                    ? with_process(model, step)
+          : model.display.shows_details ? step.text
+                                        : step.brief,
           Face::small, colour_of_step(ui.look, step), ui.em(2));
     page.rows.push_back({ui.em(0.3F), top - ui.em(0.18F), width - ui.em(0.8F), page.height - ui.em(0.18F)});
     paint_step_number(page.sheet, ui.look, ui.metrics, {ui.em(1.1F), top + ui.metrics.half_label()}, page.rows.size(),
@@ -89,7 +89,7 @@ Area draw_cause_list(const Model& model, Ui& ui, Area column, bool is_caption) {
     ImGui::SetCursorScreenPos({origin.x + row.left, origin.y + row.top});
     if (invisible_button(ui, fmt::format("cause/{}", i + 1), fmt::format("{}. {}", i + 1, steps[i].brief),
                          {row.width(), row.height()}))
-      ui.ask("why.step", std::to_string(i + 1));
+      ui.ask(action::go_to_step(i + 1));
     if (ImGui::IsItemHovered() || model.cursor.at == steps[i].at)
       ImGui::GetWindowDrawList()->AddRectFilled(ImGui::GetItemRectMin(), ImGui::GetItemRectMax(),
                                                 packed(ui.look.ink.faded(0.08)), ui.em(0.25F));

@@ -48,31 +48,31 @@ std::string draw_reasons_and_answers(const Confirmation& question, Ui& ui) {
 void draw_confirmation(Model& model, Ui& ui, const Area& window) {
   constexpr const char* name = "##confirmation";
   if (!ImGui::IsPopupOpen(name)) {
-    if (!model.question) return;
+    if (!model.files.question) return;
     ImGui::OpenPopup(name);
   }
   ImGui::GetStyle().Colors[ImGuiCol_ModalWindowDimBg] = vec(ui.look.ground.faded(0.6));
   place_message_box(ui, window, window.top + window.height() / 5, 0);
   if (!ImGui::BeginPopupModal(name, nullptr, message_box_flags)) return;
-  const std::string answer = model.question ? draw_reasons_and_answers(*model.question, ui) : "";
+  const std::string answer = model.files.question ? draw_reasons_and_answers(*model.files.question, ui) : "";
   if (!answer.empty()) model.wishes.push_back({Wish::Action::answer, answer});
   // In this frame, or it would keep the keyboard from the dialog that follows.
-  if (!answer.empty() || !model.question) ImGui::CloseCurrentPopup();
+  if (!answer.empty() || !model.files.question) ImGui::CloseCurrentPopup();
   ImGui::EndPopup();
 }
 
 void draw_failed_write(Model& model, Ui& ui, const Area& window) {
-  if (model.failed_write.reason.empty()) return;
+  if (model.files.failed_write.reason.empty()) return;
   place_message_box(ui, window, window.bottom - ui.em(5), 1);
   ImGui::PushStyleColor(ImGuiCol_WindowBg, vec(mixed(ui.look.raised, ui.look.danger, 0.3)));
   ImGui::Begin("##failed-write", nullptr, message_box_flags | ImGuiWindowFlags_NoFocusOnAppearing);
   ui.words("Not saved", Face::strong, ui.look.ink);
-  ui.words(model.failed_write.reason);
-  if (model.failed_write.leaves_edits_unsaved && !model.shows_course && !model.shows_choose) {
-    if (button(ui, "failure/save-as", "Save as\u2026")) ui.ask("scenario.save-as");
+  ui.words(model.files.failed_write.reason);
+  if (model.files.failed_write.leaves_edits_unsaved && !model.screens.shows_page()) {
+    if (button(ui, "failure/save-as", "Save as\u2026")) ui.ask(action::save_as());
     ImGui::SameLine();
   }
-  if (button(ui, "failure/close", "Close")) model.failed_write = {};
+  if (button(ui, "failure/close", "Close")) model.files.failed_write = {};
   ImGui::End();
   ImGui::PopStyleColor();
 }

@@ -30,29 +30,28 @@ std::string narration_as_text(const Recording& run) {
   return text + (narration.left_out > 0 ? fmt::format("Events omitted: {}.\n", narration.left_out) : "");
 }
 
-void copy_text(Model& model, const PresentView& presenter, std::string what) {
+void copy_text(Model& model, const PresentView& presenter, std::optional<CopiedText> chosen) {
+  using enum CopiedText;
   if (!model.has_run()) return;
-  if (what.empty()) what = model.is_presenting || model.is_scheduling() ? "step" : model.selected ? "event" : "verdict";
+  const CopiedText what = chosen.value_or(model.screens.is_presenting() || model.is_scheduling() ? step
+                                          : model.selected                                       ? event
+                                                                                                 : verdict);
   const Recording& run = *model.recording;
-  const std::size_t event = model.cursor.fact;
-  const std::string text = what == "step" ? (model.is_scheduling() ? model.sentence : presenter.text())
-                           : what == "event"
-                               ? fmt::format("{}  {}\n", words_of(run.fact(event).at), told(run).sentence(event))
-                           : what == "narration"                     ? narration_as_text(run)
-                           : what == "verdict" && !model.hides_end() ? verdict_as_text(run)
-                                                                     : "";
+  const std::size_t at = model.cursor.fact;
+  const std::string text = what == step    ? (model.is_scheduling() ? model.by_hand.sentence : presenter.text())
+                           : what == event ? fmt::format("{}  {}\n", words_of(run.fact(at).at), told(run).sentence(at))
+                           : what == narration ? narration_as_text(run)
+                           : model.hides_end() ? ""
+                                               : verdict_as_text(run);
   if (!text.empty()) ImGui::SetClipboardText(text.c_str());
-  model.notice = (text.empty() ? "there is no " : "copied the ") + what;
+  model.notice = fmt::format("{} {}", text.empty() ? "there is no" : "copied the", copied_text_name(what));
 }
 
 }  // namespace
 
 void add_copy_actions(ActionList& list, const PresentView& presenter) {
-  list.add({.name = "text.copy",
-            .title = "Copy the step on the stage, the selected event, or else the verdict",
-            .keys = {"Ctrl+C"},
-            .run = [&presenter](Model& model, const std::string& what) { copy_text(model, presenter, what); },
-            .argument_hint = "[WHAT]"});
+  list.add(action::copy_text,
+           [&presenter](Model& model, std::optional<CopiedText> what) { copy_text(model, presenter, what); });
 }
 
 }  // namespace lockstep::viz

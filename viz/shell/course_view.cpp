@@ -49,7 +49,7 @@ bool CourseView::is_solved(const std::string& key) const {
 }
 
 void CourseView::note_puzzle(const Model& model) {
-  if (!course_ || !model.is_puzzle_solved) return;
+  if (!course_ || !model.by_hand.is_puzzle_solved) return;
   for (const auto& puzzle : course_->puzzles)
     if (!is_solved(key_of(*puzzle)) && is_same_path(puzzle->exercise.scenario.file, model.recording->scenario.file)) {
       progress_[key_of(*puzzle)] = {{"solved", true}};
@@ -64,7 +64,7 @@ void CourseView::open_next_puzzle(Model& model) {
     if (is_same_path(puzzles[i - 1]->exercise.scenario.file, model.recording->scenario.file))
       return model.wishes.push_back({Wish::Action::open, puzzles[i]->exercise.scenario.file});
   session_.reset();
-  model.shows_course = true;
+  model.screens.open_page<CoursePage>();
 }
 
 void CourseView::open_lesson(std::size_t index) {
@@ -170,14 +170,14 @@ void CourseView::draw_list(Model& model, Ui& ui) {
                is_solved(key_of(puzzle))))
       continue;
     model.wishes.push_back({Wish::Action::open, puzzle.exercise.scenario.file});
-    model.shows_course = false;
+    model.screens.close_page<CoursePage>();
   }
   gap(ui);
   follows_button_ = false;
   if (button(ui, "course/viewer", "Full viewer")) {
-    model.shows_course = false;
+    model.screens.close_page<CoursePage>();
     // Behind the list is the last puzzle. The first screen has the user's own work.
-    if (model.is_scheduling()) ui.ask("start.open");
+    if (model.is_scheduling()) ui.ask(action::open_start());
   }
   if (chosen) open_lesson(*chosen);
 }
@@ -188,7 +188,7 @@ void CourseView::draw_header(Model& model, Ui& ui) {
   if (button(ui, "course/viewer", "Full viewer"))
     if (const EncodedLink link = encode_link(view_with_scenario({}, session_->scenario())); link.fragment) {
       model.wishes.push_back({Wish::Action::open, *link.fragment});
-      model.shows_course = false;
+      model.screens.close_page<CoursePage>();
     }
   if (session_->is_at_task() ? button(ui, "course/restart", "Start again")
                              : button(ui, "course/skip", "Skip to the task"))

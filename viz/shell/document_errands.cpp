@@ -26,11 +26,12 @@ std::string sizes_and_times(const Fingerprints& files) {
 /// Then the window has the last copy.
 bool is_deleted(const Model& model) {
   std::error_code error;
-  return model.edits_in_place() && !model.document.path.empty() && !std::filesystem::exists(model.document.path, error);
+  return model.edits_in_place() && !model.files.document.path.empty() &&
+         !std::filesystem::exists(model.files.document.path, error);
 }
 
 std::string deletion_notice(const Model& model) {
-  return file_name_in(model.document.path) + " is no longer on disk; Save writes it again";
+  return file_name_in(model.files.document.path) + " is no longer on disk; Save writes it again";
 }
 
 }  // namespace
@@ -38,10 +39,10 @@ std::string deletion_notice(const Model& model) {
 bool Errands::is_shipped(const std::string& path) const {
   const Model& model = app_.model;
   std::vector<std::string> folders = shipped_folders;
-  folders.push_back(model.course);
-  if (!model.catalogue.empty())
+  folders.push_back(model.host.course);
+  if (!model.host.catalogue.empty())
     for (const char* beside : {"", "/../experiments", "/../courses/locks", "/../assignments"})
-      folders.push_back(model.catalogue + beside);
+      folders.push_back(model.host.catalogue + beside);
   return std::any_of(folders.begin(), folders.end(),
                      [&path](const std::string& folder) { return is_in_folder(path, folder); });
 }
@@ -56,49 +57,49 @@ void Errands::write(WriteRequest request, const Fingerprints& agreed) {
                           .place = "In " + directory_of(absolute_path(path))};
     // Before the objections, so that the answer covers no later change.
     for (const FileContent& file : request.files) question.seen[file.path] = fingerprint_of_file(file.path);
-    question.reasons = objections_to(request, model.document, agreed);
+    question.reasons = objections_to(request, model.files.document, agreed);
     if (!question.reasons.empty()) {
       question.answers = {{"yes", "Replace"}};
       if (!request.with_old_expectations.empty())
         question.answers.push_back({"keep", "Replace, but keep the expectations"});
       question.answers.push_back({"other", is_export ? "Keep both" : "Save as\u2026"});
       question.request = std::move(request);
-      model.question = std::move(question);
+      model.files.question = std::move(question);
       return;
     }
   }
-  if (const std::string failure = carry_out(request, model.document); !failure.empty()) {
+  if (const std::string failure = carry_out(request, model.files.document); !failure.empty()) {
     model.notice = "cannot write " + path;
-    model.failed_write = {failure, !is_export};
+    model.files.failed_write = {failure, !is_export};
     return;
   }
   // Nobody chose the folder of an export, and after a double click nobody knows the current one.
   const std::string shown = is_export && model.edits_in_place() ? absolute_path(path) : path;
   const std::string done = has_threads ? "saved " + shown : fmt::format("offered {} as a download", shown);
   model.notice = saved_notice_ = done + (request.note.empty() ? "" : "; " + request.note);
-  if (!is_export || !model.failed_write.leaves_edits_unsaved) model.failed_write = {};
+  if (!is_export || !model.files.failed_write.leaves_edits_unsaved) model.files.failed_write = {};
   if (on_saved) on_saved(path);
   if (is_export) return;
   note_recent(path);
-  if (model.edits_in_place()) model.path = path;
-  model.document.is_download = !has_threads;
+  if (model.edits_in_place()) model.files.path = path;
+  model.files.document.is_download = !has_threads;
   if (!request.ends_document) return;
-  if (!model.document.is_download) model.draft.clear();
+  if (!model.files.document.is_download) model.drafts.current.clear();
   model.open_new_scenario();
 }
 
 void Errands::take_answer(const std::string& answer) {
   Model& model = app_.model;
-  std::optional<Confirmation> question = std::exchange(model.question, std::nullopt);
+  std::optional<Confirmation> question = std::exchange(model.files.question, std::nullopt);
   if (!question || std::none_of(question->answers.begin(), question->answers.end(),
                                 [&answer](const auto& one) { return one.name == answer; })) {
-    if (model.start_opening > model.openings && !opening_) model.stop_presenting();
+    if (model.awaits_start() && !opening_) model.stop_presenting();
     return;
   }
   WriteRequest& request = question->request;
   if (question->go_on) return question->go_on();
   if (answer == "other" && !request.version.is_null()) {
-    model.save_ends_document = request.ends_document;
+    model.files.save_ends_document = request.ends_document;
     return ask_where_to_save(
         model, unused_path(std::filesystem::path(request.files.back().path).replace_extension(".json").string()));
   }
@@ -108,7 +109,8 @@ void Errands::take_answer(const std::string& answer) {
     request.warnings.pop_back();
     request.note.clear();
   }
-  model.document.accepted.insert(model.document.accepted.end(), request.warnings.begin(), request.warnings.end());
+  model.files.document.accepted.insert(model.files.document.accepted.end(), request.warnings.begin(),
+                                       request.warnings.end());
   write(std::move(request), question->seen);
 }
 
@@ -116,12 +118,12 @@ void Errands::quit() {
   refresh_state();
   const Model& model = app_.model;
   std::vector<std::string> reasons;
-  if (!model.store_failure.empty() && !(model.draft.empty() && model.earlier_drafts.empty()))
-    reasons = {model.store_failure, "Unsaved edits will be lost."};
-  if (model.draft.empty() && is_deleted(model)) reasons.push_back(deletion_notice(model) + '.');
+  if (!model.drafts.store_failure.empty() && !(model.drafts.current.empty() && model.drafts.earlier.empty()))
+    reasons = {model.drafts.store_failure, "Unsaved edits will be lost."};
+  if (model.drafts.current.empty() && is_deleted(model)) reasons.push_back(deletion_notice(model) + '.');
   wants_to_quit_ = reasons.empty();
   if (wants_to_quit_) return;
-  app_.model.question = Confirmation{
+  app_.model.files.question = Confirmation{
       .title = "Quit without saving?", .reasons = std::move(reasons), .answers = {{"yes", "Quit"}}, .go_on = [this] {
         wants_to_quit_ = true;
       }};
@@ -134,25 +136,26 @@ void Errands::add_notice(const std::string& text) {
 
 bool Errands::watch_files() {
   Model& model = app_.model;
-  if (model.is_pointer_down) return false;
+  if (model.frame.is_pointer_down) return false;
   const bool has_news = refresh_state();
-  const Document& document = model.document;
-  if (document.path.empty() || !model.edits_in_place() || opening_ || model.question || model.palette_is_open)
+  const Document& document = model.files.document;
+  if (document.path.empty() || !model.edits_in_place() || opening_ || model.files.question ||
+      model.is_open(Dialog::palette))
     return has_news;
   // A change is looked at again once the edits are undone.
-  const std::string state = sizes_and_times(document.files) + (model.has_unsaved_edits ? "edited" : "");
+  const std::string state = sizes_and_times(document.files) + (model.edited.has_unsaved_edits ? "edited" : "");
   if (std::exchange(watched_state_, state) == state) return has_news;
   if (is_deleted(model)) {
     model.notice = deletion_notice(model);
     return true;
   }
   const bool may_be_repaired =
-      model.status == Status::failed && model.path == document.path && !model.has_unsaved_edits;
+      model.status == Status::failed && model.files.path == document.path && !model.edited.has_unsaved_edits;
   const std::string changed = file_changed_on_disk(document);
   if (!may_be_repaired && changed.empty()) return has_news;
-  if (model.has_unsaved_edits) {
+  if (model.edited.has_unsaved_edits) {
     add_notice(file_name_in(changed) + " has changed on disk; F5 reloads it" +
-               (model.store_failure.empty() ? ", and keeps your edits as a draft" : ""));
+               (model.drafts.store_failure.empty() ? ", and keeps your edits as a draft" : ""));
   } else {
     begin_opening(document.path, {});
     is_reloading_ = true;

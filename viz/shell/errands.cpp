@@ -170,9 +170,12 @@ Errands::Opened Errands::run_changed(const std::string& path, const std::vector<
 }
 
 void Errands::open(const std::string& path, const std::vector<Change>& changes) {
-  app_.model.shows_choose = !is_draft_line(path) && is_for_choose(path, app_.model.shows_choose);
-  if (app_.model.shows_choose)
+  Screens& screens = app_.model.screens;
+  if (!is_draft_line(path) && is_for_choose(path, screens.shows_advice())) {
+    screens.open_page<AdviceForm>();
     return is_advice_link(path) ? app_.advice()->open_link(path) : app_.advice()->take_files({path});
+  }
+  screens.close_page<AdviceForm>();
   if (is_lua_file_name(path) && app_.model.has_run()) return open_lua(path);
   begin_opening(path, changes);
 }
@@ -186,49 +189,49 @@ void Errands::begin_opening(const std::string& path, const std::vector<Change>& 
     return;
   }
   if (!app_.model.has_run()) app_.model.status = Status::loading;
-  path_before_ = app_.model.path;
-  app_.model.path = wanted_ = path;
+  path_before_ = app_.model.files.path;
+  app_.model.files.path = wanted_ = path;
   is_reloading_ = false;
   // web/site/puzzle.js fills a browser's folder.
-  const std::string puzzles = !has_threads ? "/puzzles" : app_.model.course;
+  const std::string puzzles = !has_threads ? "/puzzles" : app_.model.host.course;
   meter_ = std::make_shared<Meter>();
-  opening_ = run_in_background([path, changes, puzzles, catalogue = app_.model.catalogue, meter = meter_] {
+  opening_ = run_in_background([path, changes, puzzles, catalogue = app_.model.host.catalogue, meter = meter_] {
     return changes.empty() ? read_and_run(path, catalogue, puzzles, *meter) : run_changed(path, changes, *meter);
   });
 }
 
 void Errands::open_dropped(const std::vector<std::string>& paths) {
-  const auto is_measured = [this](const std::string& path) { return is_for_choose(path, app_.model.shows_choose); };
+  const auto is_measured = [this](const std::string& path) { return is_for_choose(path, app_.model.screens.shows_advice()); };
   if (paths.empty()) return;
   if (!is_measured(paths.front())) return open(paths.front());
-  app_.model.shows_choose = true;
+  app_.model.screens.open_page<AdviceForm>();
   app_.advice()->take_files(paths);
 }
 
 void Errands::take_opened(Opened opened) {
   Model& model = app_.model;
-  if (is_reloading_ && (model.has_unsaved_edits || !model.draft.empty() || model.question || model.is_visiting)) {
+  if (is_reloading_ && (model.edited.has_unsaved_edits || !model.drafts.current.empty() || model.files.question || model.edited.is_visiting)) {
     watched_state_.clear();  // the user has gone on meanwhile
     return;
   }
   if (!opened.recording && !opened.problems.empty()) {
     model.fail(std::move(opened.problems));
-    model.path = opened.path;
+    model.files.path = opened.path;
     return;
   }
   if (!opened.recording) {
     model.status = model.has_run() ? Status::showing : Status::empty;
-    model.path = path_before_;
+    model.files.path = path_before_;
     model.notice = "stopped: " + opened.path;
     return;
   }
   Document& document = opened.document;
-  bool asks_for_run = !opened.view.empty() || (!model.has_run() && (model.is_presenting || model.real.recording));
+  bool asks_for_run = !opened.view.empty() || (!model.has_run() && (model.screens.is_presenting() || model.comparison.real.recording));
   if (is_reloading_) {
-    asks_for_run = model.screen == Screen::run;
-    document.exports = model.document.exports;
-    document.exported = model.document.exported;
-    const std::string changed = file_changed_on_disk(model.document);
+    asks_for_run = model.screens.is_on_run();
+    document.exports = model.files.document.exports;
+    document.exported = model.files.document.exported;
+    const std::string changed = file_changed_on_disk(model.files.document);
     model.show_reloaded(std::move(opened.recording));
     add_notice("reloaded " + file_name_in(changed.empty() ? wanted_ : changed) + ", which has changed on disk");
   } else {
@@ -237,28 +240,28 @@ void Errands::take_opened(Opened opened) {
     // A link or view file may be somebody else's, so it does not choose the file that Save replaces.
     if (!model.edits_in_place() || !(is_draft_line(wanted_) || (is_own && opened.view.empty()))) document.path.clear();
     model.show(std::move(opened.recording));
-    model.chart.clear();
+    model.experiment.chart.clear();
   }
-  model.shown_path = opened.path;
-  model.path = document.path.empty() ? opened.path : document.path;
-  model.experiment_file = document.values.contains("experiment") ? document.values : Json();
-  model.document = std::move(document);
-  if (!model.experiment_file.is_null() && !asks_for_run) model.go_to(Screen::experiment);
+  model.files.shown_path = opened.path;
+  model.files.path = document.path.empty() ? opened.path : document.path;
+  model.files.experiment_file = document.values.contains("experiment") ? document.values : Json();
+  model.files.document = std::move(document);
+  if (!model.files.experiment_file.is_null() && !asks_for_run) model.go_to(ExperimentScreen());
   if (opened.view.empty()) return;
   // The address of a browser's page is a link with the edits of its draft.
-  const std::deque<std::string>& drafts = model.earlier_drafts;
+  const std::deque<std::string>& drafts = model.drafts.earlier;
   auto own = std::find(drafts.begin(), drafts.end(), wanted_);
   if (own == drafts.end()) own = std::find_if(drafts.begin(), drafts.end(), [this](const auto& one) { return have_same_edits(one, wanted_); });
   const std::string draft = own == drafts.end() ? "" : *own;
-  if (!draft.empty()) model.document.is_of_link = false;
-  app_.perform("view.apply", opened.view);
+  if (!draft.empty()) model.files.document.is_of_link = false;
+  app_.perform(action::apply_view(opened.view));
   // A draft leaves the list only once its edits are in the editor.
-  if (model.notice.empty() && std::erase(model.earlier_drafts, draft) > 0) model.draft = draft;
+  if (model.notice.empty() && std::erase(model.drafts.earlier, draft) > 0) model.drafts.current = draft;
 }
 
 bool Errands::is_opening() const {
   const Model& model = app_.model;
-  return opening_ || model.is_applying_view || model.awaited_view ||
+  return opening_ || model.edited.is_applying_view || model.awaited_view ||
          std::any_of(model.wishes.begin(), model.wishes.end(), [](const Wish& wish) { return wish.kind == Wish::Action::open; });
 }
 
@@ -273,19 +276,19 @@ void Errands::work() {
     Opened opened = opening_->get();
     opening_.reset();
     take_opened(std::move(opened));
-    if (const auto next = std::exchange(next_, std::nullopt); next && !model.shows_choose) open(*next);
+    if (const auto next = std::exchange(next_, std::nullopt); next && !model.screens.shows_advice()) open(*next);
   }
-  model.opening = opening_ ? meter_->words() : "";
+  model.files.progress = opening_ ? meter_->words() : "";
   while (!model.wishes.empty()) {
     const Wish wish = model.wishes.front();
     model.wishes.pop_front();
     switch (wish.kind) {
       case Wish::Action::open:
-        model.shows_course = false;
+        model.screens.close_page<CoursePage>();
         if (!wish.argument.empty()) open(wish.argument);
         break;
       case Wish::Action::open_document:
-        model.shows_course = model.shows_choose = false;
+        model.screens.close_pages();
         if (!wish.argument.empty()) begin_opening(wish.argument, {});
         break;
       case Wish::Action::save_png:
@@ -316,15 +319,15 @@ void Errands::work() {
         break;
     }
   }
-  if (!model.palette_is_open) model.save_ends_document = false;
-  if (!model.is_pointer_down) store_state();  // a drag changes the draft in every frame
+  if (!model.is_open(Dialog::palette)) model.files.save_ends_document = false;
+  if (!model.frame.is_pointer_down) store_state();  // a drag changes the draft in every frame
 }
 
 void Errands::open_lua(const std::string& path) {
   Json holder = Json::object();
   use_lua(holder, path);
   if (const std::optional<LuaLock> lock = lua_lock_of(holder))
-    app_.perform("lua.load", lock->name + '\n' + lock->text);
+    app_.perform(action::load_lua(*lock));
   else
     app_.model.notice = "cannot read " + path + " as a script of at most 128 kB";
 }
@@ -348,14 +351,14 @@ void Errands::list_folder(const std::string& path) {
     return a.is_folder != b.is_folder ? b.is_folder : a.name < b.name;
   });
   if (folder != folder.root_path()) entries.push_back({"..", folder.parent_path().string(), true});
-  app_.model.folder = folder.string();
-  app_.model.folder_entries = std::move(entries);
+  app_.model.files.folder = folder.string();
+  app_.model.files.folder_entries = std::move(entries);
 }
 
 void Errands::step_in_catalogue(int by) {
   Model& model = app_.model;
-  if (model.lessons.empty()) list_lessons();
-  const std::vector<Lesson>& all = model.lessons;
+  if (model.files.lessons.empty()) list_lessons();
+  const std::vector<Lesson>& all = model.files.lessons;
   const auto shown = std::find_if(all.begin(), all.end(), [&model](const Lesson& one) {
     return model.has_run() && one.name == model.recording->scenario.name;
   });
@@ -365,8 +368,8 @@ void Errands::step_in_catalogue(int by) {
 }
 
 void Errands::list_lessons() {
-  app_.model.lessons = lessons_in(app_.model.catalogue);
-  app_.model.experiments = lessons_in(experiments_beside(app_.model.catalogue));
+  app_.model.files.lessons = lessons_in(app_.model.host.catalogue);
+  app_.model.files.experiments = lessons_in(experiments_beside(app_.model.host.catalogue));
 }
 
 }  // namespace lockstep::viz

@@ -115,15 +115,15 @@ void take_fault_keys(const Model& model, Ui& ui, const FaultBar& bar, const Area
            "at " + exports::short_length(bar.begin) + (bar.length ? " for " + exports::short_length(*bar.length) : ""),
        .position =
            std::min(1.0, static_cast<double>(bar.begin.count()) / static_cast<double>(model.recording->scene.end))});
-  if (keys.is_deleted) ui.ask("fault.remove", std::to_string(bar.index));
+  if (keys.is_deleted) ui.ask(action::remove_fault(bar.index));
   if (keys.step == 0) return;
   const Duration step = std::max(snapped(resolution, resolution), Duration(1));
   const Duration length = bar.length.value_or(Duration(model.recording->scene.end) - bar.begin);
   if (keys.has_shift && !bar.is_instant)
-    ui.ask("fault.stretch", fmt::format("{} {}", bar.index, std::max(length + keys.step * step, step).count()));
+    ui.ask(action::stretch_fault(bar.index, std::max(length + keys.step * step, step)));
   else
-    ui.ask("fault.move", fmt::format("{} {}", bar.index, std::max(bar.begin + keys.step * step, Duration(0)).count()));
-  ui.ask("lab.end-drag");
+    ui.ask(action::move_fault(bar.index, std::max(bar.begin + keys.step * step, Duration(0)), ""));
+  ui.ask(action::end_drag());
 }
 
 }  // namespace
@@ -135,8 +135,8 @@ bool take_dropped_fault(Ui& ui, const Area& area, std::string_view process, Dura
   if (payload != nullptr) draw_fault_outline(area, area.grown(ui.em()), false, ui.look.accent, ui);
   const bool is_dropped = payload != nullptr && payload->IsDelivery();
   if (is_dropped)
-    ui.ask("fault.place", fmt::format("{} {} {}", fault_tools.at(*static_cast<const std::size_t*>(payload->Data)).name,
-                                      process, at.count()));
+    ui.ask(action::place_fault(fault_tools.at(*static_cast<const std::size_t*>(payload->Data)), std::string(process),
+                               TrueTime(at)));
   ImGui::EndDragDropTarget();
   return is_dropped;
 }
@@ -151,10 +151,10 @@ void FaultHandles::take_drop(const Model& model, const Geometry& geometry, Ui& u
     const Duration at = snapped(std::max(0.0, geometry.time_at(pointer.x, model.axis, model.view)),
                                 geometry.resolution_at(pointer.x, model.axis, model.view));
     const FaultBar bar{
-        .process = process, .begin = at, .length = model.new_fault_length, .is_instant = tool.name == "clock"};
+        .process = process, .begin = at, .length = model.edited.new_fault_length, .is_instant = tool.name == "clock"};
     if (const std::optional<Area> area = geometry.area_of(bar))
       draw_fault_outline(*area, geometry.plot(), false, ui.look.accent, ui);
-    if (payload->IsDelivery()) ui.ask("fault.place", fmt::format("{} {} {}", tool.name, process, at.count()));
+    if (payload->IsDelivery()) ui.ask(action::place_fault(tool, process, TrueTime(at)));
   }
   ImGui::EndDragDropTarget();
 }
@@ -170,22 +170,22 @@ void FaultHandles::drag(Grip& grip, const Geometry& geometry, Ui& ui) {
   const Duration shortest = std::max(snapped(resolution, resolution), Duration(1));
   if (grip.part == Part::end) {
     const Duration length = bar.length ? *bar.length + shift : snapped(now, resolution) - bar.begin;
-    return ui.ask("fault.stretch", fmt::format("{} {}", bar.index, std::max(length, shortest).count()));
+    return ui.ask(action::stretch_fault(bar.index, std::max(length, shortest)));
   }
   Duration begin = std::max(bar.begin + shift, Duration(0));
   if (grip.part == Part::begin && bar.length) {
     const Duration end = bar.begin + *bar.length;
     begin = std::max(std::min(begin, end - shortest), Duration(0));
-    ui.ask("fault.stretch", fmt::format("{} {}", bar.index, (end - begin).count()));
+    ui.ask(action::stretch_fault(bar.index, end - begin));
   }
   const std::string process = grip.part == Part::body ? geometry.process_at(io.MousePos.y) : "";
-  ui.ask("fault.move", fmt::format("{} {} {}", bar.index, begin.count(), process));
+  ui.ask(action::move_fault(bar.index, begin, process));
 }
 
 bool FaultHandles::draw(const Model& model, Ui& ui, const Layout& layout, std::span<const Hit> hits, Point origin,
                         bool may_take) {
   is_pointed_at_ = false;
-  if (model.own_time || model.hides_end()) {
+  if (model.display.own_time || model.hides_end()) {
     grip_.reset();
     return false;
   }
@@ -195,7 +195,7 @@ bool FaultHandles::draw(const Model& model, Ui& ui, const Layout& layout, std::s
   const bool can_take = may_take && ImGui::IsItemHovered() && !io.KeyShift && geometry.plot().contains(pointer);
   const float reach = ui.em(0.35F);
   if (ImGui::IsItemActivated()) grip_.reset();
-  for (const FaultBar& bar : model.fault_bars) {
+  for (const FaultBar& bar : model.edited.fault_bars) {
     const std::optional<Area> area = geometry.area_of(bar);
     if (!area) continue;
     ui.marks.mark(fmt::format("fault/{}", bar.index), *area);
@@ -204,7 +204,7 @@ bool FaultHandles::draw(const Model& model, Ui& ui, const Layout& layout, std::s
     const bool is_under = can_take && area->grown(reach).contains(pointer);
     is_pointed_at_ = is_pointed_at_ || is_under;
     const bool is_hot = grip_ ? grip_->bar.index == bar.index : is_under;
-    if (is_hot || model.is_editing)
+    if (is_hot || model.editor.is_open)
       draw_fault_outline(*area, geometry.plot(), !bar.is_instant, is_hot ? ui.look.accent : ui.look.fault, ui);
     if (!is_under || (grip_ && !ImGui::IsItemActivated())) continue;
     const float edge = std::min(reach, area->width() / 4);
@@ -221,7 +221,7 @@ bool FaultHandles::draw(const Model& model, Ui& ui, const Layout& layout, std::s
   const bool has_moved = grip_->has_moved;
   if (ImGui::IsItemActive()) return has_moved;
   grip_.reset();
-  if (has_moved) ui.ask("lab.end-drag");
+  if (has_moved) ui.ask(action::end_drag());
   return has_moved;
 }
 

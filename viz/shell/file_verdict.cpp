@@ -5,8 +5,8 @@
 namespace lockstep::viz {
 
 FileVerdict file_verdict(const Model& model) {
-  if (!model.has_run() || model.hides_end() || is_cut_short(*model.recording) || !model.edits.empty() ||
-      model.is_scheduling() || model.is_visiting || !model.experiment_file.is_null())
+  if (!model.has_run() || model.hides_end() || is_cut_short(*model.recording) || !model.edited.edits.empty() ||
+      model.is_scheduling() || model.edited.is_visiting || !model.files.experiment_file.is_null())
     return {};
   const analysis::TestVerdict& verdict = model.recording->test_verdict();
   if (verdict.expects_nothing) return {};

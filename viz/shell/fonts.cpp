@@ -102,6 +102,7 @@ ImFont* Fonts::scalable(Face face, float height, std::string_view text) const {
 }
 
 float LoadedFontMetrics::width(Face face, std::string_view text) const {
+  if (text.empty()) return 0;  // Dear ImGui takes a null end for a C string
   fonts_->ask_for(text);
   return fonts_->of(face)->CalcTextSizeA(fonts_->size(face), 1e9F, 0, text.data(), text.data() + text.size()).x;
 }

@@ -17,7 +17,7 @@ constexpr const char* experiments_topic = "Experiments";
 /// Their charts take seconds, so they have their questions instead of pictures.
 static std::optional<std::string> draw_experiments(const Model& model, Ui& ui) {
   std::optional<std::string> clicked;
-  for (const Lesson& one : model.experiments) {
+  for (const Lesson& one : model.files.experiments) {
     if (row(ui, "palette/" + one.title, one.title, {.colour = ui.look.ink, .edge = ui.look.past, .face = Face::strong}))
       clicked = one.file;
     if (row(ui, "palette/" + one.name, one.question, {.colour = ui.look.quiet, .is_tab_stop = false}))
@@ -28,14 +28,14 @@ static std::optional<std::string> draw_experiments(const Model& model, Ui& ui) {
 }
 
 void Gallery::order_pictures(const Model& model, const Area& size) {
-  std::string order = fmt::format("{} {} {}", topic_, name_of(model.theme), size.width());
+  std::string order = fmt::format("{} {} {}", topic_, name_of(model.display.theme), size.width());
   if (order == ordered_) return;
   ordered_ = std::move(order);
   pictures_.clear();
   std::vector<std::string> files;
-  for (const Lesson& lesson : model.lessons)
+  for (const Lesson& lesson : model.files.lessons)
     if (lesson.chapter == topic_) files.push_back(lesson.file);
-  painter_.order([files, size, look = Look(model.theme)](auto& desk) {
+  painter_.order([files, size, look = Look(model.display.theme)](auto& desk) {
     Pictures pictures;
     for (const std::string& file : files) {
       ReadResult read = read_scenario_file(file);
@@ -76,11 +76,11 @@ bool Gallery::draw_card(const Lesson& lesson, const Area& size, Ui& ui) const {
 }
 
 std::optional<std::string> Gallery::draw(const Model& model, Ui& ui) {
-  if (model.lessons.empty()) return std::nullopt;
+  if (model.files.lessons.empty()) return std::nullopt;
   if (topic_.empty()) {
-    topic_ = model.screen == Screen::experiment ? experiments_topic : model.lessons.front().chapter;
-    for (const Lesson& lesson : model.lessons)
-      if (lesson.file == model.shown_path) topic_ = lesson.chapter;
+    topic_ = model.screens.is_on_experiment() ? experiments_topic : model.files.lessons.front().chapter;
+    for (const Lesson& lesson : model.files.lessons)
+      if (lesson.file == model.files.shown_path) topic_ = lesson.chapter;
   }
   ImGui::BeginChild("topics", {std::min(ui.em(14), ImGui::GetContentRegionAvail().x * 0.36F), 0});
   const auto draw_topic = [&](const std::string& topic) {
@@ -88,9 +88,10 @@ std::optional<std::string> Gallery::draw(const Model& model, Ui& ui) {
             {.is_current = topic == topic_, .colour = topic == topic_ ? ui.look.ink : ui.look.quiet}))
       topic_ = topic;
   };
-  if (!model.experiments.empty()) draw_topic(experiments_topic);
-  for (std::size_t i = 0; i < model.lessons.size(); ++i)
-    if (i == 0 || model.lessons[i].chapter != model.lessons[i - 1].chapter) draw_topic(model.lessons[i].chapter);
+  if (!model.files.experiments.empty()) draw_topic(experiments_topic);
+  for (std::size_t i = 0; i < model.files.lessons.size(); ++i)
+    if (i == 0 || model.files.lessons[i].chapter != model.files.lessons[i - 1].chapter)
+      draw_topic(model.files.lessons[i].chapter);
   ImGui::EndChild();
   ImGui::SameLine();
   ImGui::BeginChild(("cards of " + topic_).c_str(), {0, 0}, false, ImGuiWindowFlags_AlwaysVerticalScrollbar);
@@ -101,7 +102,7 @@ std::optional<std::string> Gallery::draw(const Model& model, Ui& ui) {
   if (std::optional<Pictures> painted = painter_.take()) pictures_ = std::move(*painted);
   std::optional<std::string> clicked = topic_ == experiments_topic ? draw_experiments(model, ui) : std::nullopt;
   int count = 0;
-  for (const Lesson& lesson : model.lessons) {
+  for (const Lesson& lesson : model.files.lessons) {
     if (lesson.chapter != topic_) continue;
     if (count++ % columns != 0) ImGui::SameLine();
     if (draw_card(lesson, size, ui)) clicked = lesson.file;

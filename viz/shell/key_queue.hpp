@@ -5,7 +5,7 @@
 #include <deque>
 #include <optional>
 
-#include "viz/shell/actions.hpp"
+#include "viz/shell/action_list.hpp"
 
 namespace lockstep::viz {
 

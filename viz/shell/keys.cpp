@@ -34,8 +34,8 @@ std::vector<Chord> App::keys_of_frame() {
   std::vector<Chord> shortcuts;
   while (!told_keys_.empty()) {
     const Chord chord = told_keys_.front();
-    const bool is_for_focus = marks_.focus.wants(chord, model.shows_course && !model.has_dialog());
-    if (!shortcuts.empty() && (is_for_focus || model.is_scheduling() || model.shows_course)) break;
+    const bool is_for_focus = marks_.focus.wants(chord, model.screens.shows_course() && !model.has_dialog());
+    if (!shortcuts.empty() && (is_for_focus || model.is_scheduling() || model.screens.shows_course())) break;
     told_keys_.pop_front();
     if (is_for_focus) {
       marks_.focus.take(chord);
@@ -53,42 +53,27 @@ void App::take_shortcut(Chord chord) {
   const bool types = compat::wants_letters(ImGui::GetIO());
   const bool edits_text =
       key == letter('C') || key == letter('Z') || key == letter('Y') || key == Key::home || key == Key::end;
-  if (key == Key::none || model.question || (types && edits_text)) return;
+  if (key == Key::none || model.files.question || (types && edits_text)) return;
   // While somebody types, only what no letter can mean.
-  if ((types || model.palette_is_open) && !chord.modifiers.ctrl && key != Key::escape) return;
-  if (key == Key::escape && (model.has_dialog() || !model.rerunning.empty())) return outbox_.ask("select.none");
+  if ((types || model.is_open(Dialog::palette)) && !chord.modifiers.ctrl && key != Key::escape) return;
+  if (key == Key::escape && (model.has_dialog() || !model.edited.progress.empty()))
+    return intents_.push_back(action::cancel());
   if (key == Key::escape && !types && marks_.focus.focused() != nullptr) return marks_.focus.set("");
-  if (model.help_is_open && (key == Key::up || key == Key::down)) return;  // they scroll it
-  const Action* found = nullptr;
-  for (const Action& action : actions_.all()) {
-    if (!has_keys_now(action, model) || (model.has_dialog() && action.scope != KeyScope::anywhere)) continue;
-    const bool has_key = std::any_of(action.keys.begin(), action.keys.end(), [&chord](const std::string& name) {
+  if (model.is_open(Dialog::help) && (key == Key::up || key == Key::down)) return;  // they scroll it
+  const ActionInfo* found = nullptr;
+  for (const Action& one : actions_.all()) {
+    const ActionInfo& action = *one.info;
+    if (!has_keys_now(action, model) || (model.has_dialog() && key_priority(action) > 0)) continue;
+    const bool has_key = std::ranges::any_of(keys_of(action), [&chord](std::string_view name) {
       const Chord other = chord_named(name);
       return other.key == chord.key && other.modifiers == chord.modifiers;
     });
-    if (has_key && (found == nullptr || action.scope > found->scope)) found = &action;
+    if (has_key && (found == nullptr || key_priority(action) > key_priority(*found))) found = &action;
   }
   if (found != nullptr)
-    outbox_.ask(found->name);
-  else if (model.shows_course && !model.shows_choose && !model.has_dialog())
+    intents_.push_back({found});
+  else if (model.screens.shows_course() && !model.has_dialog())
     course_.take_key(chord);
-}
-
-bool has_keys_now(const Action& action, const Model& model) {
-  const auto is_among = [&action](std::initializer_list<std::string_view> prefixes) {
-    return std::any_of(prefixes.begin(), prefixes.end(),
-                       [&](std::string_view one) { return action.name.starts_with(one); });
-  };
-  if (is_among({"quit", "help.", "focus.", "palette.", "file.choose", "scenario.new"})) return true;
-  if (model.shows_page()) return false;
-  if (action.scope == KeyScope::by_hand) return model.is_scheduling();
-  if (action.scope == KeyScope::presenting) return model.is_presenting;
-  if (!model.is_presenting && !model.is_scheduling()) return true;
-  // Others would change what is hidden, and a clicker's further buttons send F5, "." or B.
-  if (!action.keys.empty() && action.keys.front().starts_with("Ctrl+")) return true;
-  return is_among({"present.toggle", "schedule.toggle", "theme.", "hand.open"}) ||
-         (!model.is_scheduling() && is_among({"play."})) ||
-         (!model.is_presenting && is_among({"editor.toggle", "lanes.", "details.", "select.none"}));
 }
 
 }  // namespace lockstep::viz

@@ -15,7 +15,7 @@ PopupMenu::PopupMenu(Ui& ui, float width, std::optional<Point> corner) : ui_(ui)
   ImGui::SetNextWindowPos({0, 0});
   ImGui::SetNextWindowSize(screen);
   ImGui::Begin("##behind-menu", nullptr, flags | ImGuiWindowFlags_NoBackground);
-  if (ImGui::IsWindowHovered() && (ImGui::IsMouseClicked(0) || ImGui::IsMouseClicked(1))) ui.ask("hand.close");
+  if (ImGui::IsWindowHovered() && (ImGui::IsMouseClicked(0) || ImGui::IsMouseClicked(1))) ui.ask(action::close_menu());
   float& height = *ImGui::GetStateStorage()->GetFloatRef(ImGui::GetID("height"));
   ImGui::End();
 
@@ -41,7 +41,7 @@ bool PopupMenu::item(const std::string& name, const std::string& label) {
   const bool is_chosen = button(ui_, {.name = name, .label = label, .width = ImGui::GetContentRegionAvail().x});
   ImGui::PopStyleVar();
   ImGui::PopStyleColor();
-  if (is_chosen) ui_.ask("hand.close");
+  if (is_chosen) ui_.ask(action::close_menu());
   return is_chosen;
 }
 

@@ -1,4 +1,4 @@
-// A menu at the place of the last click or key press, until the end of the scope. Model::menu names the open one.
+// A menu at the place of the last click or key press, until the end of the scope. Model::dialog names the open one.
 #pragma once
 
 #include "viz/shell/panel.hpp"

@@ -136,10 +136,9 @@ void MessageHandles::drag(const Plot& plot, Ui& ui, std::uint32_t arrow, Point p
   const Duration delay = plot.delay_to(arrow, end.x);
   if (!ImGui::IsItemActive()) {
     listed_.clear();
-    return ui.ask("fault.delay", fmt::format("{} {}ns", plot.trip(arrow).sent_fact, delay.count()));
+    return ui.ask(action::delay_message(plot.trip(arrow).sent_fact, delay));
   }
-  if (pointer.x > room.right - ui.em(0.5F))
-    ui.ask("view.zoom-out", fmt::format("{} 0", 1 + std::min(ImGui::GetIO().DeltaTime, 0.1F)));
+  if (pointer.x > room.right - ui.em(0.5F)) ui.ask(action::zoom_out(1 + std::min(ImGui::GetIO().DeltaTime, 0.1F), 0));
   Sheet sheet;
   sheet.clip(room);
   sheet.line(start, end, ui.look.accent, ui.em(0.12F));
@@ -160,7 +159,7 @@ bool MessageHandles::draw(const Model& model, Ui& ui, const TimelinePicture& pic
   const bool is_on_list = covers(pointer);
   if (!held_) {
     const bool is_free = ImGui::IsItemHovered() && (!ImGui::IsItemActive() || ImGui::IsItemActivated()) && !io.KeyShift;
-    if (!is_free || !may_take || model.own_time || model.hides_end() || model.is_read_only())
+    if (!is_free || !may_take || model.display.own_time || model.hides_end() || model.is_read_only())
       listed_.clear();
     else if (!is_on_list)
       list_at(plot, pointer);
@@ -180,11 +179,10 @@ bool MessageHandles::draw(const Model& model, Ui& ui, const TimelinePicture& pic
   }
   draw_list(plot, ui, pointer);
   const exports::Trip& trip = plot.trip(arrow);
-  if (is_on_list && ImGui::IsMouseReleased(ImGuiMouseButton_Left))
-    ui.ask("select.fact", std::to_string(trip.sent_fact));
+  if (is_on_list && ImGui::IsMouseReleased(ImGuiMouseButton_Left)) ui.ask(action::select_event(trip.sent_fact));
   if (!ImGui::IsMouseReleased(ImGuiMouseButton_Right)) return is_on_list;
-  ui.ask("hand.open",
-         fmt::format("{} {} {}", plot.arrow(arrow).arrived, model.trace().name_of(trip.to), trip.sent_fact));
+  ui.ask(action::open_fault_menu(TrueTime(Duration(plot.arrow(arrow).arrived)),
+                                 std::string(model.trace().name_of(trip.to)), trip.sent_fact));
   return true;
 }
 

@@ -29,32 +29,32 @@ bool is_pattern(std::string_view words) {
 
 std::string title_of(const Model& model) {
   const Scenario& scenario = model.recording->scenario;
-  const Document& document = model.document;
+  const Document& document = model.files.document;
   // An edited run has no title, but the user's file keeps its own.
   const bool has_new_title = !scenario.title.empty() && scenario.title != scenario.name;
   if (!document.path.empty() && (has_new_title || document.values.contains("title")))
-    return (has_new_title ? scenario.title : document.values.value("title", "")) + (model.has_unsaved_edits ? " (edited)" : "");
-  if (!model.saved_name.empty()) return model.saved_name + (model.has_unsaved_edits ? " (edited)" : "");
-  return (scenario.title.empty() ? scenario.name : scenario.title) + (model.edits.empty() ? "" : " (edited)");
+    return (has_new_title ? scenario.title : document.values.value("title", "")) + (model.edited.has_unsaved_edits ? " (edited)" : "");
+  if (!model.edited.saved_name.empty()) return model.edited.saved_name + (model.edited.has_unsaved_edits ? " (edited)" : "");
+  return (scenario.title.empty() ? scenario.name : scenario.title) + (model.edited.edits.empty() ? "" : " (edited)");
 }
 
 std::string document_name(const Model& model) {
-  return model.document.name.empty() ? model.recording->scenario.name : model.document.name;
+  return model.files.document.name.empty() ? model.recording->scenario.name : model.files.document.name;
 }
 
 std::string export_path(const Model& model, const std::string& file, const char* ending) {
   if (!file.empty()) return file;
   // A script must know the names of its files beforehand.
-  return (!model.recording ? "lockstep" : model.is_scripted ? model.recording->scenario.name : document_name(model)) + ending;
+  return (!model.recording ? "lockstep" : model.host.is_scripted ? model.recording->scenario.name : document_name(model)) + ending;
 }
 
-bool Model::edits_in_place() const { return has_threads && !is_scripted; }
+bool Model::edits_in_place() const { return has_threads && !host.is_scripted; }
 
 void Model::export_file(std::string file, std::string bytes, bool takes_unused_name) {
   Wish wish{Wish::Action::write};
   wish.request.files.push_back({std::move(file), std::move(bytes)});
-  wish.request.subject = fmt::format("{} {} {}", static_cast<int>(screen), chart, edits);
-  for (const RecordingPtr& run : screen == Screen::runs ? compared : std::vector{whole_run()})
+  wish.request.subject = fmt::format("{} {} {}", screens.is_on_run() ? 0 : screens.of_scenario().index(), experiment.chart, edited.edits);
+  for (const RecordingPtr& run : screens.is_on_comparison() ? comparison.runs : std::vector{whole_run()})
     if (run != nullptr) wish.request.subject += fmt::format(" {}", run->trace().digest());
   wish.request.takes_unused_name = takes_unused_name;
   wishes.push_back(std::move(wish));
@@ -62,17 +62,17 @@ void Model::export_file(std::string file, std::string bytes, bool takes_unused_n
 
 void Model::open_new_scenario() {
   stop_presenting();
-  is_editing = true;
+  editor.is_open = true;
   wishes.push_back({Wish::Action::open, std::string(new_scenario_path)});
 }
 
 std::string time_words(const Model& model, TrueTime at) {
-  if (model.shows_details) return exports::seconds(at.ns(), 6) + " s";
+  if (model.display.shows_details) return exports::seconds(at.ns(), 6) + " s";
   return exports::seconds(at.ns() + 500'000, 3) + " s";  // rounded, as plain_words() does
 }
 
 std::string plain_words(const Model& model, const Violation& violation) {
-  return model.shows_details ? violation.text : short_text_of(violation);
+  return model.display.shows_details ? violation.text : short_text_of(violation);
 }
 
 Scale best_scale(const Recording& recording) {
@@ -85,11 +85,11 @@ Scale best_scale(const Recording& recording) {
 
 void Model::rebuild_axis() {
   axis = recording->scene.axis(scale);
-  if (screen != Screen::runs || compared.empty()) return;
+  if (!screens.is_on_comparison() || comparison.runs.empty()) return;
   // With room for the events of all runs.
   std::vector<std::int64_t> all;
   std::int64_t end = 1, flight = 0;
-  for (const RecordingPtr& run : compared) {
+  for (const RecordingPtr& run : comparison.runs) {
     const std::vector<std::int64_t>& own = scale == Scale::compressed ? run->scene.beats : run->scene.points;
     const std::vector<std::int64_t> others = std::exchange(all, {});
     std::set_union(others.begin(), others.end(), own.begin(), own.end(), std::back_inserter(all));
@@ -100,19 +100,20 @@ void Model::rebuild_axis() {
 }
 
 void Model::go_to(Screen next) {
-  if (next != Screen::run) {
-    stop_presenting();
-    shows_course = shows_choose = false;
+  const bool was_comparing = screens.is_on_comparison();
+  screens.stack_.front() = next;
+  if (!screens.is_on_run()) {
+    is_playing = false;
+    screens.close_pages();
   }
-  const Screen before = std::exchange(screen, next);
-  if (!has_run() || (before != Screen::runs && next != Screen::runs)) return;
+  if (!has_run() || (!was_comparing && !screens.is_on_comparison())) return;
   rebuild_axis();
   fit_activity();
 }
 
 void Model::compare(std::vector<RecordingPtr> runs) {
-  compared = std::move(runs);
-  go_to(Screen::runs);
+  comparison.runs = std::move(runs);
+  go_to(ComparisonScreen());
 }
 
 /// Another part of the same run.
@@ -142,9 +143,9 @@ void Model::show_end() {
 }
 
 bool Model::may_leave(std::function<void()> retry) {
-  if (store_failure.empty() || draft.empty() || has_agreed_to_leave_) return true;
-  question = Confirmation{.title = "Go on without saving?",
-                          .reasons = {store_failure, "Your unsaved edits will be under Recent work only until this window closes."},
+  if (drafts.store_failure.empty() || drafts.current.empty() || has_agreed_to_leave_) return true;
+  files.question = Confirmation{.title = "Go on without saving?",
+                          .reasons = {drafts.store_failure, "Your unsaved edits will be under Recent work only until this window closes."},
                           .answers = {{"yes", "Go on"}},
                           .go_on = [this, retry = std::move(retry)] {
                             has_agreed_to_leave_ = true;
@@ -155,8 +156,8 @@ bool Model::may_leave(std::function<void()> retry) {
 }
 
 void Model::keep_draft(const std::string& line) {
-  if (line.empty() || std::find(earlier_drafts.begin(), earlier_drafts.end(), line) != earlier_drafts.end()) return;
-  earlier_drafts.push_back(line);
+  if (line.empty() || std::find(drafts.earlier.begin(), drafts.earlier.end(), line) != drafts.earlier.end()) return;
+  drafts.earlier.push_back(line);
 }
 
 void Model::take_new_version() {
@@ -175,22 +176,22 @@ void Model::reveal_cause() {
 }
 
 StillOptions Model::figure() const {
-  const bool is_alone = screen != Screen::runs;
+  const bool is_alone = !screens.is_on_comparison();
   return {.cause = is_alone ? &cause() : nullptr,
           .axis = &axis,
           .view = {std::max(view.begin, axis.first() - view.length() / 50), std::min(view.end, axis.last())},
-          .own_time = own_time,
-          .details = shows_details,
-          .messages = shows_messages,
+          .own_time = display.own_time,
+          .details = display.shows_details,
+          .messages = display.shows_messages,
           .all_lanes = is_alone && shown_folding() == nullptr};
 }
 
 void Model::fit_activity() {
   is_fit_due_ = false;
   std::int64_t last = recording->scene.last_act;
-  if (screen == Screen::runs) {
-    for (const RecordingPtr& run : compared) last = std::max(last, run->scene.last_act);
-  } else if (is_editing) {
+  if (screens.is_on_comparison()) {
+    for (const RecordingPtr& run : comparison.runs) last = std::max(last, run->scene.last_act);
+  } else if (editor.is_open) {
     // Both ends of each fault are in reach, with room to drag them on.
     const std::vector<FaultSpec>& faults = recording->scenario.faults;
     const std::vector<TrueTime>& begins = recording->run.fault_begins;
@@ -203,10 +204,10 @@ void Model::fit_activity() {
     last = std::min(last + last / 5, recording->scene.end);
   }
   view.fit_story(axis, axis.position(static_cast<double>(last)));
-  if (screen == Screen::run && !cause().steps.empty()) {
+  if (screens.is_on_run() && !cause().steps.empty()) {
     // In a long run, the steps would all stand on one spot.
     const View span = span_of_cause();
-    if (span.length() > 0 && span.length() < view.length() / (is_editing ? 12 : 8))
+    if (span.length() > 0 && span.length() < view.length() / (editor.is_open ? 12 : 8))
       view.fit(axis, std::max(axis.first(), span.begin - span.length() / 4), span.end + span.length() / 4);
     view.end = std::max(view.end, span.end + view.length() / 50);
   }
@@ -214,34 +215,33 @@ void Model::fit_activity() {
 }
 
 void Model::show(RecordingPtr next) {
-  keep_draft(std::exchange(draft, ""));
-  document = {};
-  has_unsaved_edits = false;
-  question.reset();
-  menu.clear();
-  if (has_run() && shows_start()) stop_presenting();  // the user has not asked to present
-  steps_by_hand = false;
-  tried_fix.reset();
+  keep_draft(std::exchange(drafts.current, ""));
+  files.document = {};
+  edited.has_unsaved_edits = false;
+  files.question.reset();
+  close_menu();
+  // Whoever leaves the start screen has not asked to present.
+  if (!awaits_start()) screens.stack_.front() = RunScreen{.is_presented = screens.is_presenting() && !shows_start()};
+  by_hand.tried_fix.reset();
   awaited_view.reset();
-  outcome = {};
-  save_awaits_outcome = false;
+  experiment.outcome = {};
+  experiment.save_awaits_outcome = false;
   side_effect.clear();
   ++openings;
-  screen = Screen::run;
-  experiment_file = nullptr;
-  compared.clear();
-  is_visiting = false;
+  files.experiment_file = nullptr;
+  comparison.runs.clear();
+  edited.is_visiting = false;
   whole = nullptr;
   recording = std::move(next);
   previous = nullptr;
-  if (real.recording != nullptr && real.recording->scenario.file != recording->scenario.file) real = {};
+  if (comparison.real.recording != nullptr && comparison.real.recording->scenario.file != recording->scenario.file) comparison.real = {};
   status = Status::showing;
   problems.clear();
   take_new_version();
   scale = best_scale(*recording);
   rebuild_axis();
   fit_activity();
-  if (is_editing && !is_presenting) begin_editing();
+  if (editor.is_open && !screens.is_presenting()) begin_editing();
   scroll = 0;
   lane.reset();
   range.reset();
@@ -250,17 +250,17 @@ void Model::show(RecordingPtr next) {
   select(std::nullopt);
   set_filter(filter);
   const auto& violations = recording->run.violations;
-  if (violations.empty() || is_presenting || steps_by_hand)
+  if (violations.empty() || screens.is_presenting())
     set_cursor(TrueTime());
   else
     set_cursor_to_fact(violations.front().fact);
 }
 
 void Model::show_reloaded(RecordingPtr next) {
-  go_to(Screen::run);
-  compared.clear();
-  tried_fix.reset();
-  outcome = {};
+  go_to_run();
+  comparison.runs.clear();
+  by_hand.tried_fix.reset();
+  experiment.outcome = {};
   ++openings;
   replace(std::move(next));
 }
@@ -290,55 +290,55 @@ void Model::replace(RecordingPtr next, bool continues_drag) {
     view.keep_inside(axis);
   }
   if (is_fit_due_) fitted_ = view;
-  if (is_fit_due_ && !is_pointer_down) fit_activity();
+  if (is_fit_due_ && !frame.is_pointer_down) fit_activity();
   select(std::nullopt);
   set_filter(filter);
   set_cursor(std::min(cursor.at, recording->trace().end()));
 }
 
-void Model::open_palette(std::string action, std::string text) {
-  palette_is_open = true;
-  palette_action = std::move(action);
-  palette_text = std::move(text);
-  palette_row = 0;
-  palette_lists_files = catalogue.empty();
-  ++palette_uses;
-  if (lessons.empty() && !catalogue.empty()) wishes.push_back({Wish::Action::list_lessons, ""});
+void Model::open_palette(const ActionInfo* action, std::string text) {
+  dialog = Dialog::palette;
+  palette.asking = action;
+  palette.text = std::move(text);
+  palette.row = 0;
+  palette.lists_files = host.catalogue.empty();
+  ++palette.uses;
+  if (files.lessons.empty() && !host.catalogue.empty()) wishes.push_back({Wish::Action::list_lessons, ""});
 }
 
 void Model::open_editor() {
   constexpr std::size_t crowd = 16;
-  is_editing = !is_read_only();
-  if (!is_editing) return;
-  go_to(Screen::run);
-  shows_panels = true;
-  is_presenting = steps_by_hand = false;
-  if (recording) shows_all_lanes = recording->scene.lanes.size() < crowd;
+  editor.is_open = !is_read_only();
+  if (!editor.is_open) return;
+  go_to(RunScreen());
+  display.shows_panels = true;
+  if (recording) display.shows_all_lanes = recording->scene.lanes.size() < crowd;
 }
 
 void Model::begin_editing() {
   open_editor();
-  if (!is_editing || !recording) return;
-  own_time = false;
+  if (!editor.is_open || !recording) return;
+  display.own_time = false;
   set_scale(Scale::linear);
   fit_activity();
 }
 
 bool Model::shows(Pane pane) const {
-  if (is_presenting) return pane == Pane::stage;
+  if (screens.is_presenting()) return pane == Pane::stage;
   const std::set<Pane>& open = is_scheduling() ? panes_by_hand_ : panes_;
   const auto first = std::find_if(open.begin(), open.end(), [this](Pane one) { return can_show(one); });
   if (first == open.end()) return pane == Pane::timeline;
-  return is_small ? pane == *first : open.contains(pane) && can_show(pane);
+  return frame.is_small ? pane == *first : open.contains(pane) && can_show(pane);
 }
 
 void Model::toggle(Pane pane) {
-  const bool hides = !shows_page() && screen == Screen::run && !is_presenting && shows(pane);
+  const bool hides = !screens.shows_page() && screens.is_on_run() && !screens.is_presenting() && shows(pane);
   if (shows_start()) stop_presenting();
-  shows_course = shows_choose = is_presenting = false;
-  go_to(Screen::run);
+  screens.close_pages();
+  screens.end_presentation();
+  go_to_run();
   std::set<Pane>& open = is_scheduling() ? panes_by_hand_ : panes_;
-  if (is_small) open.clear();
+  if (frame.is_small) open.clear();
   if (hides && open.size() > 1)
     open.erase(pane);
   else
@@ -346,22 +346,20 @@ void Model::toggle(Pane pane) {
 }
 
 void Model::present() {
-  is_presenting = true;
-  shows_course = shows_choose = false;
-  start_opening = 0;
+  show_only_stage();
+  screens.close_pages();
   if (!is_scheduling()) rewind();
 }
 
 void Model::step_by_hand() {
   if (shows_start()) set_cursor(TrueTime());
-  stop_presenting();
-  steps_by_hand = shows_panels = true;
-  if (std::exchange(is_editing, false)) shows_all_lanes = false;
+  go_to(RunScreen{.is_by_hand = true});
+  display.shows_panels = true;
+  if (std::exchange(editor.is_open, false)) display.shows_all_lanes = false;
   rewind();
 }
 
 void Model::rewind() {
-  go_to(Screen::run);
   is_playing = false;
   if (!has_run()) return;
   show_end();
@@ -418,7 +416,7 @@ void Model::set_cursor_to_fact(std::size_t fact) {
 void Model::select(std::optional<std::size_t> fact) {
   selected = fact && has_run() ? std::optional(std::min(*fact, recording->fact_count() - 1)) : std::nullopt;
   relations = nullptr;
-  if (!selected || !shows_causes) return;
+  if (!selected || !display.shows_causes) return;
   auto found = std::make_shared<Relations>(recording->fact_count(), Relation::none);
   for (const std::size_t i : recording->causality.causal_past(*selected)) (*found)[i] = Relation::past;
   for (const std::size_t i : recording->causality.causal_future(*selected)) (*found)[i] = Relation::future;
@@ -457,8 +455,8 @@ void Model::find_occurrences() {
 }
 
 void Model::advance(double seconds) {
-  if (is_fit_due_ && !is_pointer_down && view == fitted_) fit_activity();
-  if (!is_playing || !has_run() || (screen == Screen::run && shows(Pane::stage))) return;
+  if (is_fit_due_ && !frame.is_pointer_down && view == fitted_) fit_activity();
+  if (!is_playing || !has_run() || (screens.is_on_run() && shows(Pane::stage))) return;
   // A screen takes twenty seconds; around a violation four times as long.
   double rate = view.length() / 20 * speed;
   const double here = axis.position(static_cast<double>(cursor.at.ns()));

@@ -11,16 +11,13 @@
 #include <vector>
 
 #include "lab/report/picture/axis.hpp"
-#include "lab/report/picture/look.hpp"
 #include "lab/report/picture/recording.hpp"
 #include "lab/report/picture/still.hpp"
 #include "lab/report/picture/timeline.hpp"
 #include "lab/report/picture/view.hpp"
-#include "viz/document/document.hpp"
-#include "viz/editor/fault_edits.hpp"
-#include "viz/rerun/lessons.hpp"
-#include "viz/rerun/view_file.hpp"
+#include "viz/shell/model_parts.hpp"
 #include "viz/shell/panes.hpp"
+#include "viz/shell/screen.hpp"
 #include "viz/story/picture_names.hpp"
 
 namespace lockstep::viz {
@@ -46,83 +43,25 @@ struct Wish {
   WriteRequest request{};  ///< write
 };
 
-/// A question before something is lost.
-struct Confirmation {
-  struct Answer {
-    std::string name, label;
-  };
-  std::string title, place{};
-  std::vector<std::string> reasons{};
-  std::vector<Answer> answers{};  ///< besides Cancel; the first is "yes"
-  WriteRequest request{};
-  Fingerprints seen{};            ///< its files when the question was asked
-  std::function<void()> go_on{};  ///< after "yes", if the question is not about a write
-};
-
-struct FailedWrite {
-  std::string reason;  ///< empty: none has failed
-  bool leaves_edits_unsaved = false;
-};
-
-struct FolderEntry {
-  std::string name, path;
-  bool is_folder = false;
-};
-
-/// A run of `lockstep confirm`, to be shown below the simulation.
-struct RealRun {
-  RecordingPtr recording;  ///< null: there is none
-  /// Where the two part, in a sentence. A pointer, so that the browser's module does without the function.
-  std::string (*parting)(const Trace& simulated, const Trace& real) = nullptr;
-};
-
-/// What the runs of an experiment say of its expectations.
-struct ExperimentOutcome {
-  struct Failed {
-    std::string pointer, text;
-  };
-  Json version;  ///< of the editor; null: none has been run
-  bool is_complete = false;
-  std::vector<Failed> failed{};
-};
-
-/// The address of a run that is reached from another screen: a puzzle's fix, or one of several compared runs.
-struct IndirectAddress {
-  Json view;  ///< as a link has it
-  std::uint64_t opening = 0;
-  std::size_t version = 0;  ///< of the editor, while which it holds
-};
+/// What is asked of the window or the browser's page.
+enum class HostRequest : std::uint8_t { none, full_screen, upload, home, advice, next_puzzle };
 
 enum class Status : std::uint8_t { empty, loading, showing, failed };
 
-/// What fills the window: the open scenario's run, its experiment, or several runs on one time axis.
-enum class Screen : std::uint8_t { run, experiment, runs };
-
 struct Model {
-  // What is shown.
+  // The run that is shown. show(), replace() and fail() write these.
   Status status = Status::empty;
-  std::string path;                             ///< the scenario file
-  std::string shown_path;  ///< of the run on the screen; differs from `path` while that opens, or if it failed to
-  std::string problems;                         ///< failed: what is wrong with it, as the batch tool prints it
-  RecordingPtr recording;                       ///< null until the first one is there
-  RecordingPtr whole;                           ///< while its end is hidden: the run that `recording` begins; else null
-  RecordingPtr previous;                        ///< the run before the last edit; may be null
-  RealRun real;                                 ///< until another scenario is shown
-  Json experiment_file;                         ///< the open file as it is written, if it has an experiment; else null
-  Screen screen = Screen::run;
-  std::vector<RecordingPtr> compared;           ///< those of Screen::runs
-  std::vector<std::string> compared_labels;
-  std::size_t compared_focus = 0;               ///< the one that was asked for
-  std::optional<ViewFile::Comparison> comparison;  ///< how a view names them; nothing: it cannot
-  Json proposed_experiment;                     ///< that those two screens show; null: the scenario has it
-  ExperimentOutcome outcome;
-  bool save_awaits_outcome = false;
-  std::string chart;                            ///< the check or metric of Screen::experiment; empty: those of the file
-  std::string answer;                           ///< what those two screens say first
-  Json observed_expectations;                   ///< of that experiment, by variant; null until all its runs are done
-  bool is_visiting = false;                     ///< the run is one of `compared`, and the open file is set aside
+  std::string problems;        ///< failed: what is wrong with it, as the batch tool prints it
+  RecordingPtr recording;      ///< null until the first one is there
+  RecordingPtr whole;          ///< while its end is hidden: the run that `recording` begins; else null
+  RecordingPtr previous;       ///< the run before the last edit; may be null
+  std::string side_effect;     ///< of the last edit; see viz/story/doubts.hpp
+  std::uint64_t version = 0;   ///< counts what `show` and `fail` did; a panel compares it to see a new recording
+  std::uint64_t openings = 0;  ///< counts `show` alone
 
-  // Where the reader is.
+  // Where the reader is. Actions write these.
+  Screens screens;
+  Dialog dialog = Dialog::none;
   Scale scale = Scale::linear;
   Axis axis;
   View view;
@@ -135,107 +74,45 @@ struct Model {
   std::optional<TimelineInput::Range> range;                  ///< a stretch that was marked, for its statistics
   std::shared_ptr<const Relations> relations;  ///< to the selected fact, when shown
   std::array<std::optional<Bookmark>, 10> bookmarks;
-
-  // How it is shown.
-  Theme theme = Theme::dark;
-  bool own_time = false;
-  bool shows_details = false;
-  bool shows_messages = true;
-  bool shows_all_lanes = false;  ///< also those that are alike, and everybody in a crowd
-  bool shows_causes = false;  ///< causal past and future of the selected fact
-  bool shows_panels = true;
-  bool shows_more = false;     ///< every tab
-  std::string tab = "story";   ///< the open one, while the editor is closed
-  bool is_presenting = false;  ///< everything but the stage is hidden
-  bool is_small = false;       ///< the window has room for one pane
-  bool is_touch = false;
-  bool steps_by_hand = false;  ///< that tab is open: the cursor goes message by message, and nothing tells what comes later
-  std::string sentence;        ///< then: what has just happened
-  bool is_puzzle_solved = false;
-  std::optional<std::size_t> tried_fix;  ///< the editor's version that is a solved puzzle with one of its fixes
-  bool shows_all_steps = false;  ///< on the stage, and not only the story
   std::string filter;  ///< words, or a pattern of events: viz/story/filter.hpp, viz/story/pattern.hpp
   std::shared_ptr<const Matches> matches;  ///< null: no filter
   std::size_t match_count = 0;  ///< events; of a pattern: times that it happens
-
-  // Editing.
-  bool is_editing = false;           ///< the editor is open
-  std::string editor_section;        ///< the one that is unfolded; empty: none
-  std::string editor_process;        ///< whose steps or clocks it shows
-  bool is_pointer_down = false;
-  bool can_undo = false, can_redo = false;
-  std::string saved_name;            ///< of the file that the edits were saved to; empty: there is none
-  std::vector<FaultBar> fault_bars;  ///< of the version being edited, which may not have run yet
-  Duration new_fault_length{0};
-  std::string side_effect;  ///< of the last edit; see viz/story/doubts.hpp
-  std::string edit_problem;  ///< why that version cannot be run; the timeline shows an earlier one
-  bool has_unsaved_edits = false;
-  std::string edits;  ///< how the version being edited differs from the original; empty: not at all
-  std::string draft;                       ///< those edits, as a line that Wish::Action::open takes; empty: none
-  std::deque<std::string> earlier_drafts;  ///< of scenarios that were open before; the newest last
-  std::map<std::string, std::string> draft_times;  ///< when each was stored, in words
-  std::string store_failure;                       ///< why drafts cannot be stored; empty: they can
-
-  // The address.
-  bool has_address = false;  ///< as in a browser
-  std::string address;       ///< then: the fragment of a URL that opens this screen; empty: there is none
-  std::optional<IndirectAddress> indirect_address;
-  bool is_applying_view = false;         ///< its versions are being run
-  std::optional<ViewFile> awaited_view;  ///< it has been applied, but for its comparison or fix
-
-  // Files.
-  Document document;
-  bool is_scripted = false;         ///< by --gui-script, which is never asked and replaces no open file
-  bool save_ends_document = false;  ///< the save that is being named comes before a new scenario
-  std::optional<Confirmation> question;
-  FailedWrite failed_write;
-  std::vector<std::string> recent_files;  ///< the newest first
-  bool shows_recent_work = false;
-
-  // Moving by itself.
   bool is_playing = false;
   double speed = 1;  ///< 1: a screen in twenty seconds
 
-  // What lies over it.
-  bool palette_is_open = false;
-  std::string palette_text;
-  std::string palette_action;       ///< the palette asks for its argument; empty: for an action
-  std::uint32_t palette_uses = 0;   ///< counts the questions, so that each gets a fresh text field
-  std::size_t palette_row = 0;      ///< what Enter chooses
-  bool palette_lists_files = false;  ///< instead of the catalogue's pictures
-  bool help_is_open = false;
-  std::string menu;    ///< the open one; empty: none
+  // The parts that have a writer of their own: see model_parts.hpp.
+  HostSettings host;
+  FrameState frame;
+  DisplaySettings display;
+  EditorState editor;
+  VersionState edited;
+  DraftState drafts;
+  AddressState address;
+  FileState files;
+  ExperimentState experiment;
+  ComparisonState comparison;
+  ByHandState by_hand;
+  PaletteState palette;
+
+  // What anybody may leave for another.
   std::string notice;  ///< one line at the bottom: what the last action did
-
-  Signs signs;  ///< what the timeline shows just now
-
-  // What goes on beside the frames.
-  std::string opening, rerunning;   ///< how far a run is: of a file, of the lab; empty: none, or it is done at once
-  std::uint64_t stop_requests = 0;  ///< counts; whoever works beside the frames compares it, and stops
-
-  std::string catalogue;        ///< the folder of the stories
-  std::vector<Lesson> lessons;  ///< those in it; empty until somebody wished for them
-  std::vector<Lesson> experiments;  ///< those beside it, likewise
-  std::string course;           ///< the folder of lesson mode's course; empty: there is no lesson mode
-  bool shows_course = false;    ///< instead of all else
-  bool has_seen_course = false;
-  bool shows_choose = false;    ///< the form "Which TTL do I need?", instead of all else
-  std::string folder;           ///< the one that the file chooser shows
-  std::vector<FolderEntry> folder_entries;
-
   std::deque<Wish> wishes;
-  std::string host_request;  ///< for the window or page, which clears it: "full-screen", "upload", "home", "choose"
-  std::uint64_t version = 0;  ///< counts what `show` and `fail` did; a panel compares it to see a new recording
-  std::uint64_t openings = 0;  ///< counts `show` alone
-  std::uint64_t start_opening = 0;  ///< the one that is the start screen
+  HostRequest host_request = HostRequest::none;
+  std::uint64_t stop_requests = 0;  ///< counts; whoever works beside the frames compares it, and stops
+  std::optional<ViewFile> awaited_view;  ///< it has been applied, but for its comparison or fix
 
   // Changes that keep the rest consistent.
   void show(RecordingPtr next);     ///< from its beginning
   /// The same scenario run again. Unless the user has moved the view, it fits the new run once the pointer is released.
   /// The run before becomes `previous`, unless a drag has only passed it.
   void replace(RecordingPtr next, bool continues_drag = false);
+  /// Needs: it is no page. An experiment or a comparison closes the pages.
   void go_to(Screen next);
-  /// Screen::runs, with all their activity in view.
+  /// A run that is presented or stepped by hand stays so.
+  void go_to_run() {
+    if (!screens.is_on_run()) go_to(RunScreen());
+  }
+  /// On one time axis, with all their activity in view.
   void compare(std::vector<RecordingPtr> runs);
   /// As show(), for the open file after a change on disk: the cursor, the view and the bookmarks stay.
   void show_reloaded(RecordingPtr next);
@@ -246,7 +123,13 @@ struct Model {
   /// Adds it to the earlier drafts.
   void keep_draft(const std::string& line);
   /// Opens the palette; with an action, to ask for its argument.
-  void open_palette(std::string action = "", std::string text = "");
+  void open_palette(const ActionInfo* action = nullptr, std::string text = "");
+  void close(Dialog one) {
+    if (is_open(one)) dialog = Dialog::none;
+  }
+  void close_menu() {
+    if (has_menu()) dialog = Dialog::none;
+  }
   /// With a lane for each process, unless they are a crowd.
   void open_editor();
   /// Opens the editor, with all activity on a linear scale.
@@ -255,10 +138,12 @@ struct Model {
   void present();
   /// Likewise.
   void step_by_hand();
+  /// Where the cursor is.
+  void show_only_stage() { go_to(RunScreen{.is_presented = true, .is_by_hand = screens.is_by_hand()}); }
   /// Also closes the tab for stepping by hand.
   void stop_presenting() {
-    is_presenting = is_playing = steps_by_hand = false;
-    start_opening = 0;
+    is_playing = false;
+    if (screens.is_on_run()) go_to(RunScreen());
   }
   /// From another screen, it leads to the workspace with this pane. The last pane stays.
   void toggle(Pane pane);
@@ -284,27 +169,29 @@ struct Model {
   /// What the timeline shows of the open run, or of each compared one.
   StillOptions figure() const;
   /// Of compared runs, the one that was asked for.
-  const Recording& shown_run() const { return screen == Screen::runs && compared_focus < compared.size() ? *compared[compared_focus] : *recording; }
+  const Recording& shown_run() const { return screens.is_on_comparison() && comparison.focus < comparison.runs.size() ? *comparison.runs[comparison.focus] : *recording; }
 
   bool has_run() const { return recording != nullptr && recording->fact_count() > 0; }
   const Trace& trace() const { return recording->trace(); }
-  bool is_scheduling() const { return steps_by_hand && has_run() && !is_read_only() && !shows_start(); }
+  bool is_scheduling() const { return screens.is_by_hand() && has_run() && !is_read_only(); }
   bool can_show(Pane pane) const { return has_run() && (pane == Pane::timeline || !hides_end()) && (pane != Pane::code || !is_read_only()); }
   bool shows(Pane pane) const;
-  /// The course or the TTL form, which are not about the open scenario.
-  bool shows_page() const { return shows_course || shows_choose; }
-  bool has_dialog() const { return palette_is_open || help_is_open || shows_recent_work || !menu.empty(); }
-  bool shows_start() const { return is_presenting && openings == start_opening; }
+  bool is_open(Dialog one) const { return dialog == one; }
+  bool has_dialog() const { return dialog != Dialog::none; }
+  bool has_menu() const { return dialog >= Dialog::more_menu; }
+  bool shows_start() const { return screens.start() != nullptr && screens.start()->opening == openings; }
+  /// Its scenario has not been opened yet.
+  bool awaits_start() const { return screens.start() != nullptr && screens.start()->opening > openings; }
   /// The run was read from a file, so nothing can be changed in it.
   bool is_read_only() const { return has_run() && whole_run()->run.is_real; }
   /// Otherwise Save writes a copy and nothing asks: a browser only downloads, and a script cannot answer.
   bool edits_in_place() const;
-  bool has_recent_work() const { return !earlier_drafts.empty() || !recent_files.empty(); }
+  bool has_recent_work() const { return !drafts.earlier.empty() || !files.recent.empty(); }
   bool hides_end() const { return whole != nullptr; }
   /// The run that is open, also while its end is hidden.
   const RecordingPtr& whole_run() const { return whole != nullptr ? whole : recording; }
   /// The lanes as they are shown; nullptr: each by itself.
-  const Folding* shown_folding() const { return shows_all_lanes || shows_details ? nullptr : &recording->folding; }
+  const Folding* shown_folding() const { return display.shows_all_lanes || display.shows_details ? nullptr : &recording->folding; }
 
  private:
   void find_occurrences();

@@ -19,11 +19,11 @@ namespace lockstep::viz {
 static void draw_title(const Model& model, Ui& ui, const std::string& title, ImVec2 at, float wide) {
   const FileVerdict of_file = file_verdict(model);
   const bool is_unmet = of_file.result != analysis::TestResult::held;
-  const std::string warning = is_unmet ? of_file.label : model.hides_end() || is_cut_short(*model.recording) ? "" : !model.side_effect.empty() && !model.edits.empty() ? model.side_effect : doubt_about(*model.recording);
+  const std::string warning = is_unmet ? of_file.label : model.hides_end() || is_cut_short(*model.recording) ? "" : !model.side_effect.empty() && !model.edited.edits.empty() ? model.side_effect : doubt_about(*model.recording);
   ImGui::SetCursorScreenPos(at);
   ui.words(cut_to(ui.metrics, Face::title, title, wide - ui.metrics.width(Face::strong, warning)), Face::title, ui.look.ink);
-  if (!model.edits.empty()) ui.mark("headline/edits");
-  explain_item(ui, model.edits);
+  if (!model.edited.edits.empty()) ui.mark("headline/edits");
+  explain_item(ui, model.edited.edits);
   if (warning.empty()) return;
   ImGui::SetCursorScreenPos({ImGui::GetItemRectMax().x + ui.em(), at.y + ui.em(0.25F)});
   ui.words(warning, Face::strong, ui.look.danger_text);
@@ -46,7 +46,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
       : is_cut_short(*model.recording)
           ? fmt::format("truncated at {} s of {} s: too many events",
                         exports::seconds(model.trace().end().ns(), 3), exports::seconds(scenario.duration.count(), 1))
-          : fmt::format("{}{}", model.real.recording ? "simulated: " : "", title_of_lock(scenario.algorithm));
+          : fmt::format("{}{}", model.comparison.real.recording ? "simulated: " : "", title_of_lock(scenario.algorithm));
   const bool is_narrow = wide < ui.em(48);
   const float side_wide = is_narrow ? 0 : ui.metrics.width(Face::small, side);
   const auto text = [&](Face face, float x, float y, const std::string& words, Colour colour) {
@@ -63,14 +63,14 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
   }
   // What became of the data, and then how it began.
   const float y = area.top + ui.em(2.05F);
-  if (!model.edit_problem.empty()) {
-    text(Face::text, left, y, cut_to(ui.metrics, Face::text, "This version cannot be run: " + model.edit_problem, wide),
+  if (!model.edited.problem.empty()) {
+    text(Face::text, left, y, cut_to(ui.metrics, Face::text, "This version cannot be run: " + model.edited.problem, wide),
          ui.look.danger_text);
     text(Face::text, left, y + ui.em(1.35F), "The timeline shows the last version that ran.", ui.look.quiet);
     return;
   }
   // An edit may only have moved the run out of its faults' way.
-  const bool is_one_schedule = !model.edits.empty() && !scenario.faults.empty() && harm_of(run.violations) != Harm::data;
+  const bool is_one_schedule = !model.edited.edits.empty() && !scenario.faults.empty() && harm_of(run.violations) != Harm::data;
   const std::string conclusion =
       model.recording->conclusion_with_warning() + (is_one_schedule ? " That is for these faults alone: a longer or shifted one may do more harm." : "");
   const bool is_clean = model.recording->is_clean() && !is_one_schedule && file_verdict(model).result == analysis::TestResult::held;
@@ -114,19 +114,19 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
        reason.empty() ? ui.look.quiet : ui.look.ink);
   ImGui::SetCursorScreenPos({left, y});
   if (invisible_button(ui, "headline", words, {wide, ui.em(2.6F)}))
-    ui.ask("why.show", std::to_string(*model.recording->headline + 1));
+    ui.ask(action::explain_violation(*model.recording->headline + 1));
   explain_item(ui, plain_words(model, told) + (reason.empty() ? "" : '\n' + reason) + warnings);
 }
 
 void draw_notice_on_stage(const Model& model, Ui& ui, const Area& stage) {
-  const std::string text = cut_to(ui.metrics, Face::text, model.rerunning.empty() ? model.notice : model.rerunning, stage.width() / 2);
+  const std::string text = cut_to(ui.metrics, Face::text, model.edited.progress.empty() ? model.notice : model.edited.progress, stage.width() / 2);
   ImGui::GetWindowDrawList()->AddText({std::floor(stage.left + (stage.width() - ui.metrics.width(Face::text, text)) / 2), stage.top + ui.em(0.3F)},
                                       packed(ui.look.quiet), ui.fonts.drawable(text).c_str());
 }
 
 /// What the timeline leaves out.
 static std::string omissions_of(const Model& model) {
-  if (!model.has_run() || model.screen != Screen::run) return "";
+  if (!model.has_run() || !model.screens.is_on_run()) return "";
   std::string text = model.matches ? fmt::format("filter \"{}\": {} found    ", model.filter, model.match_count) : "";
   if (const Folding* const folding = model.shown_folding())
     if (const auto shown = std::count(folding->is_hidden.begin(), folding->is_hidden.end(), 0); shown < std::ssize(folding->is_hidden))
@@ -146,9 +146,9 @@ void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {
   if (model.speed != 1) right += fmt::format("    {}x", model.speed);
   const float right_wide = ui.metrics.width(Face::small, right);
   text(area.right - right_wide - ui.em(0.7F), right, ui.look.quiet);
-  const std::string& running = model.opening.empty() ? model.rerunning : model.opening;
+  const std::string& running = model.files.progress.empty() ? model.edited.progress : model.files.progress;
   std::string left = running.empty() ? model.notice : fmt::format("running: {}; Esc stops it", running);
-  if (left.empty() && model.has_run() && model.shows_more) {
+  if (left.empty() && model.has_run() && model.display.shows_more) {
     const auto next = next_event(model);
     left = next ? fmt::format("next: {}, {} {}", time_words(model, model.recording->fact(*next).at),
                               model.recording->fact(*next).process
@@ -164,7 +164,7 @@ void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {
 }
 
 void draw_help(const Model& model, Ui& ui, const ActionList& actions, const Area& window) {
-  if (!model.help_is_open) return;
+  if (!model.is_open(Dialog::help)) return;
   const float wide = std::min(ui.em(52), window.width() - ui.em(2)),
               high = std::min(ui.em(40), window.height() - ui.em(3));
   ImGui::SetNextWindowPos({window.left + (window.width() - wide) / 2, window.top + (window.height() - high) / 2});
@@ -175,21 +175,20 @@ void draw_help(const Model& model, Ui& ui, const ActionList& actions, const Area
   ui.words("Keys and gestures", Face::title, ui.look.ink);
   ui.focus().begin_dialog();
   ImGui::SameLine();
-  if (button(ui, "help/close", "Close (Esc)")) ui.ask("help.toggle");
+  if (button(ui, "help/close", "Close (Esc)")) ui.ask(action::toggle_help());
   if (compat::is_pressed(Key::down, true)) ImGui::SetScrollY(ImGui::GetScrollY() + ui.em(3));
   if (compat::is_pressed(Key::up, true)) ImGui::SetScrollY(ImGui::GetScrollY() - ui.em(3));
   if (ImGui::BeginTable("##keys", 3, ImGuiTableFlags_RowBg | ImGuiTableFlags_SizingStretchProp)) {
-    std::vector<std::reference_wrapper<const Action>> sorted(actions.all().begin(), actions.all().end());
-    std::stable_sort(sorted.begin(), sorted.end(), [](const Action& a, const Action& b) { return a.scope > b.scope; });
-    for (const Action& action : sorted) {
-      if ((action.keys.empty() && action.gesture.empty()) || !has_keys_now(action, model)) continue;
+    std::vector<ActionInfo> sorted;
+    for (const Action& action : actions.all()) sorted.push_back(*action.info);
+    std::stable_sort(sorted.begin(), sorted.end(), [](const ActionInfo& a, const ActionInfo& b) { return key_priority(a) > key_priority(b); });
+    for (const ActionInfo& action : sorted) {
+      if ((keys_of(action).empty() && action.gesture.empty()) || !has_keys_now(action, model)) continue;
       ImGui::TableNextRow();
       ImGui::TableNextColumn();
       ui.words(action.title, Face::small, ui.look.ink);
       ImGui::TableNextColumn();
-      std::string keys;
-      for (const std::string& key : action.keys) keys += (keys.empty() ? "" : ", ") + key;
-      ui.words(keys, Face::mono, ui.look.past);
+      ui.words(key_list(action), Face::mono, ui.look.past);
       ImGui::TableNextColumn();
       ui.quiet(action.gesture);
     }
@@ -206,15 +205,15 @@ void draw_no_run(const Model& model, Ui& ui, const Area& area) {
   switch (model.status) {
     case Status::failed:
       ui.words("This scenario cannot be run yet", Face::title, ui.look.danger_text);
-      ui.quiet(model.path == "link" ? "Ask for the link again; it may have been cut short. Esc returns to the previous run."
+      ui.quiet(model.files.path == "link" ? "Ask for the link again; it may have been cut short. Esc returns to the previous run."
                                     : "Fix the file and press F5 to reload it. Esc returns to the previous run.");
       ImGui::Dummy({1, ui.em(0.5F)});
       ui.words(model.problems, Face::mono, ui.look.ink);
       break;
     case Status::loading:
       ui.words("Running\u2026", Face::title, ui.look.ink);
-      ui.quiet(model.path);
-      if (!model.opening.empty()) ui.quiet(model.opening + "; Esc stops it");
+      ui.quiet(model.files.path);
+      if (!model.files.progress.empty()) ui.quiet(model.files.progress + "; Esc stops it");
       ui.mark("loading");
       break;
     case Status::empty:

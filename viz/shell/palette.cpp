@@ -24,25 +24,27 @@ bool has_all_words(const std::string& text, const std::string& words) {
 
 std::vector<Offer> catalogue_offers(const Model& model) {
   std::vector<Offer> offers;
-  offers.reserve(model.lessons.size());
-  for (const std::vector<Lesson>* shipped : {&model.lessons, &model.experiments})
+  offers.reserve(model.files.lessons.size());
+  for (const std::vector<Lesson>* shipped : {&model.files.lessons, &model.files.experiments})
     for (const Lesson& lesson : *shipped)
-      offers.push_back({.action = "file.open",
-                        .argument = lesson.file,
+      offers.push_back({.intent = action::open_file(lesson.file),
                         .label = lesson.title,
                         .detail = lesson.name,
                         .keywords = lesson.chapter + ' ' + lesson.question + ' ' + lesson.lesson});
   return offers;
 }
 
-Offer offer_of(const Action& action, std::string argument) {
-  std::string keys;
-  for (const std::string& key : action.keys) keys += (keys.empty() ? "" : ", ") + key;
-  return {.action = action.name,
-          .argument = std::move(argument),
-          .label = action.title,
-          .detail = std::move(keys),
-          .keywords = action.name};
+Offer offer_of(const ActionInfo& action, std::string arguments) {
+  return {typed(action, std::move(arguments)), std::string(action.title), key_list(action), std::string(action.name)};
+}
+
+bool has_arguments(const Offer& offer) {
+  const auto* const given = std::any_cast<TypedArguments>(&offer.intent.arguments);
+  return given == nullptr || !given->text.empty();
+}
+
+std::string mark_of(const Offer& offer) {
+  return "palette/" + (has_arguments(offer) ? offer.label : std::string(offer.intent.action->name));
 }
 
 /// Those with all the words; first those that show them.
@@ -57,15 +59,15 @@ std::vector<Offer> matching(std::vector<Offer> offers, const std::string& words)
 }
 
 std::vector<Offer> palette_rows(const Model& model, const ActionList& actions, const Action* asking) {
-  const std::string& text = model.palette_text;
+  const std::string& text = model.palette.text;
   if (asking != nullptr) return asking->offers ? matching(asking->offers(model), text) : std::vector<Offer>();
   // "cursor.set 4.2s" and "set cursor" both work.
   const std::size_t space = text.find(' ');
   if (const Action* named = actions.find(text.substr(0, space)); named != nullptr && !text.empty())
-    return {offer_of(*named, space == std::string::npos ? "" : text.substr(space + 1))};
+    return {offer_of(*named->info, space == std::string::npos ? "" : text.substr(space + 1))};
   std::vector<Offer> offers;
   for (const Action& action : actions.all())
-    if (action.is_listed) offers.push_back(offer_of(action, ""));
+    if (action.info->is_listed) offers.push_back(offer_of(*action.info, ""));
   offers = matching(std::move(offers), text);
   if (!text.empty())
     for (Offer& offer : matching(catalogue_offers(model), text)) offers.push_back(std::move(offer));
@@ -74,10 +76,10 @@ std::vector<Offer> palette_rows(const Model& model, const ActionList& actions, c
 
 /// Returns the row that was clicked.
 std::optional<std::size_t> draw_palette_rows(Model& model, Ui& ui, const std::vector<Offer>& rows) {
-  const std::size_t before = model.palette_row;
-  if (compat::is_pressed(Key::down, true)) ++model.palette_row;
-  if (compat::is_pressed(Key::up, true) && model.palette_row > 0) --model.palette_row;
-  model.palette_row = std::min(model.palette_row, std::max<std::size_t>(rows.size(), 1) - 1);
+  const std::size_t before = model.palette.row;
+  if (compat::is_pressed(Key::down, true)) ++model.palette.row;
+  if (compat::is_pressed(Key::up, true) && model.palette.row > 0) --model.palette.row;
+  model.palette.row = std::min(model.palette.row, std::max<std::size_t>(rows.size(), 1) - 1);
   std::optional<std::size_t> clicked;
   ImDrawList& list = *ImGui::GetWindowDrawList();
   for (std::size_t i = 0; i < rows.size(); ++i) {
@@ -85,12 +87,11 @@ std::optional<std::size_t> draw_palette_rows(Model& model, Ui& ui, const std::ve
     const ImVec2 at = ImGui::GetCursorScreenPos();
     const float right = at.x + ImGui::GetContentRegionAvail().x - ui.em(0.3F);
     ImGui::PushID(static_cast<int>(i));
-    if (ImGui::Selectable("##row", i == model.palette_row, 0, {0, ui.touch_height})) clicked = i;
+    if (ImGui::Selectable("##row", i == model.palette.row, 0, {0, ui.touch_height})) clicked = i;
     ImGui::PopID();
-    if (i == model.palette_row && i != before) ImGui::SetScrollHereY();
+    if (i == model.palette.row && i != before) ImGui::SetScrollHereY();
     if (!ImGui::IsItemVisible()) continue;
-    if (ui.marks.mark_button("palette/" + (offer.argument.empty() ? offer.action : offer.label), offer.label))
-      clicked = i;
+    if (ui.marks.mark_button(mark_of(offer), offer.label)) clicked = i;
     list.AddText(at, packed(ui.look.ink), ui.fonts.drawable(offer.label).c_str());
     const float detail_left = std::max(at.x + ui.metrics.width(Face::text, offer.label) + ui.em(),
                                        right - ui.metrics.width(Face::small, offer.detail));
@@ -106,18 +107,15 @@ bool is_click_beside_palette() {
          !ImGui::IsMouseHoveringRect(corner, {corner.x + size.x, corner.y + size.y}, false);
 }
 
-void take_offer(Model& model, Ui& ui, const ActionList& actions, const Offer& offer) {
-  const Action* action = actions.find(offer.action);
-  model.palette_is_open = false;
-  if (action == nullptr) return;
-  const bool lacks_argument =
-      offer.argument.empty() && !action->argument_hint.empty() && !action->argument_hint.starts_with('[');
-  if (!lacks_argument)
-    ui.ask(offer.action, offer.argument);
-  else if (offer.action == "file.open" || offer.action == "view.open")
+void take_offer(Model& model, Ui& ui, const Offer& offer) {
+  const Intent& intent = offer.intent;
+  model.close(Dialog::palette);
+  if (has_arguments(offer) || !intent.action->needs_arguments())
+    ui.ask(intent);
+  else if (intent.is(action::open_file) || intent.is(action::open_view))
     choose_file(model, "");
   else
-    model.open_palette(offer.action);
+    model.open_palette(intent.action);
 }
 
 /// The rows of a dialog are buttons. Returns the one that was clicked.
@@ -126,65 +124,64 @@ std::optional<std::size_t> draw_dialog_buttons(Model& model, Ui& ui, const std::
   ImGui::Dummy({1, ui.em(0.3F)});
   ImGui::PushStyleColor(ImGuiCol_Button, vec(mixed(ui.look.raised, ui.look.past, 0.45)));
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    if (button(ui, "palette/" + (rows[i].argument.empty() ? rows[i].action : rows[i].label), rows[i].label))
-      clicked = i;
+    if (button(ui, mark_of(rows[i]), rows[i].label)) clicked = i;
     beside(ui, i + 1 < rows.size() ? rows[i + 1].label : "Cancel");
   }
   ImGui::PopStyleColor();
-  if (button(ui, "palette/cancel", "Cancel")) model.palette_is_open = false;
+  if (button(ui, "palette/cancel", "Cancel")) model.close(Dialog::palette);
   return clicked;
 }
 
 void draw_other_forms(Model& model, Ui& ui) {
   ui.heading("Or save");
-  const auto offer = [&](const char* name, const char* label, const char* hint, const char* action,
+  const auto offer = [&](const char* name, const char* label, const char* hint, const ActionOf<std::string>& save,
                          const char* ending) {
     if (!button(ui, name, label, true, hint)) return;
     // The proposed name is that of a scenario, so any other one is the user's wish.
-    const std::string& typed = model.palette_text;
+    const std::string& typed = model.palette.text;
     const bool is_named = !typed.empty() && (has_extension(typed, ending) || !is_json_file_name(typed));
-    ui.ask(action, !is_named ? "" : has_extension(typed, ending) ? typed : typed + ending);
-    model.palette_is_open = false;
+    ui.ask(save(!is_named ? "" : has_extension(typed, ending) ? typed : typed + ending));
+    model.close(Dialog::palette);
   };
-  offer("lab/save-view", "The view", "A small file that opens exactly what you see (Ctrl+Shift+S)", "view.save",
+  offer("lab/save-view", "The view", "A small file that opens exactly what you see (Ctrl+Shift+S)", action::save_view,
         ".view.json");
-  if (model.screen == Screen::experiment) return;  // it shows no run
+  if (model.screens.is_on_experiment()) return;  // it shows no run
   ImGui::SameLine();
-  offer("lab/save-page", "A web page", "With the timeline, the narration and the verdicts", "page.save", ".html");
+  offer("lab/save-page", "A web page", "With the timeline, the narration and the verdicts", action::save_page, ".html");
   beside(ui, "A puzzle");
-  offer("lab/save-puzzle", "A puzzle", "Without its faults, for a student to cause this failure by hand", "puzzle.save",
-        "-puzzle.json");
+  offer("lab/save-puzzle", "A puzzle", "Without its faults, for a student to cause this failure by hand",
+        action::save_puzzle, "-puzzle.json");
   beside(ui, "The timeline as SVG");
-  offer("lab/save-svg", "The timeline as SVG", "A figure for a slide or a paper (Ctrl+Shift+E)", "export.svg", ".svg");
-  offer("lab/save-png", "The timeline as PNG", "The same figure in pixels", "figure.png", ".png");
+  offer("lab/save-svg", "The timeline as SVG", "A figure for a slide or a paper (Ctrl+Shift+E)", action::save_svg,
+        ".svg");
+  offer("lab/save-png", "The timeline as PNG", "The same figure in pixels", action::save_png, ".png");
 }
 
 void draw_file_choices(Model& model, Ui& ui) {
-  if (chip(ui, "palette/catalogue", "Catalogue", !model.palette_lists_files)) model.palette_lists_files = false;
+  if (chip(ui, "palette/catalogue", "Catalogue", !model.palette.lists_files)) model.palette.lists_files = false;
   ImGui::SameLine();
-  if (has_threads && chip(ui, "palette/files", "Files", model.palette_lists_files)) model.palette_lists_files = true;
+  if (has_threads && chip(ui, "palette/files", "Files", model.palette.lists_files)) model.palette.lists_files = true;
   if (!has_threads && button(ui, "palette/upload", "Upload a file\u2026")) {
-    model.host_request = "upload";
-    model.palette_is_open = false;
+    model.host_request = HostRequest::upload;
+    model.close(Dialog::palette);
   }
   if (model.has_recent_work()) {
     beside(ui, "Recent work");
     if (button(ui, "palette/recent", "Recent work")) {
-      ui.ask("recent.open");
-      model.palette_is_open = false;
+      ui.ask(action::open_recent(""));
+      model.close(Dialog::palette);
     }
   }
-  if (model.palette_lists_files) ui.quiet("Files in " + model.folder + ", and the catalogue");
+  if (model.palette.lists_files) ui.quiet("Files in " + model.files.folder + ", and the catalogue");
 }
 
 }  // namespace
 
 std::vector<Offer> file_offers(const Model& model) {
   std::vector<Offer> offers;
-  offers.reserve(model.folder_entries.size() + model.lessons.size());
-  for (const FolderEntry& entry : model.folder_entries)
-    offers.push_back({.action = entry.is_folder ? "file.choose" : "file.open",
-                      .argument = entry.path,
+  offers.reserve(model.files.folder_entries.size() + model.files.lessons.size());
+  for (const FolderEntry& entry : model.files.folder_entries)
+    offers.push_back({.intent = (entry.is_folder ? action::choose_file : action::open_file)(entry.path),
                       .label = entry.name + (entry.is_folder ? "/" : ""),
                       .detail = is_lua_file_name(entry.name) ? "use as the lock" : ""});
   for (Offer& offer : catalogue_offers(model)) offers.push_back(std::move(offer));
@@ -192,31 +189,32 @@ std::vector<Offer> file_offers(const Model& model) {
 }
 
 std::vector<Offer> save_offers(const Model& model) {
-  std::string name = model.palette_text;
+  std::string name = model.palette.text;
   if (name.empty()) return {};
   if (!is_json_file_name(name)) name += ".json";
-  const bool exists = (has_threads && name == model.shown_path) ||
-                      std::any_of(model.folder_entries.begin(), model.folder_entries.end(),
+  const bool exists = (has_threads && name == model.files.shown_path) ||
+                      std::any_of(model.files.folder_entries.begin(), model.files.folder_entries.end(),
                                   [&](const FolderEntry& entry) { return entry.name == name; });
-  return {{.action = "lab.save", .argument = name, .label = (exists ? "Overwrite " : "Save as ") + name}};
+  return {{.intent = action::save(name), .label = (exists ? "Overwrite " : "Save as ") + name}};
 }
 
 void ask_where_to_save(Model& model, std::string proposal) {
   model.wishes.push_back({.kind = Wish::Action::list_folder, .argument = "."});
-  model.open_palette("lab.save", std::move(proposal));
+  model.open_palette(&action::save, std::move(proposal));
 }
 
 void choose_file(Model& model, const std::string& folder) {
-  model.wishes.push_back({.kind = Wish::Action::list_folder, .argument = folder.empty() ? model.folder : folder});
-  model.open_palette("file.open");
-  model.palette_lists_files = model.palette_lists_files || !folder.empty();
+  model.wishes.push_back({.kind = Wish::Action::list_folder, .argument = folder.empty() ? model.files.folder : folder});
+  model.open_palette(&action::open_file);
+  model.palette.lists_files = model.palette.lists_files || !folder.empty();
 }
 
 void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& window, Gallery& gallery) {
-  if (!model.palette_is_open) return;
-  const Action* asking = actions.find(model.palette_action);
-  const bool opens = model.palette_action == "file.open", asks_to_discard = model.palette_action == "scenario.new";
-  const bool is_dialog = asks_to_discard || model.palette_action == "lab.save";
+  if (!model.is_open(Dialog::palette)) return;
+  const Action* asking = model.palette.asking != nullptr ? &actions.at(*model.palette.asking) : nullptr;
+  const bool opens = model.palette.asking == &action::open_file,
+             asks_to_discard = model.palette.asking == &action::new_scenario;
+  const bool is_dialog = asks_to_discard || model.palette.asking == &action::save;
   const bool has_list = (asking == nullptr || asking->offers) && !is_dialog;
   const float wide = std::min(ui.em(opens ? 66 : is_dialog ? 28 : 46), window.width() - ui.em(2));
   ImGui::SetNextWindowPos({window.left + (window.width() - wide) / 2, window.top + ui.em(4)});
@@ -233,18 +231,18 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
   ImGui::PopStyleColor();
   ImGui::PopStyleVar();
   ui.focus().begin_dialog();
-  if (asking != nullptr) ui.words(asking->title, Face::strong, ui.look.ink);
+  if (asking != nullptr) ui.words(asking->info->title, Face::strong, ui.look.ink);
   if (opens) draw_file_choices(model, ui);
   if (asks_to_discard) ui.words("The open scenario has edits that are not saved.");
-  if (model.palette_action == "lab.save" && has_threads) ui.quiet("In " + model.folder);
+  if (model.palette.asking == &action::save && has_threads) ui.quiet("In " + model.files.folder);
   std::array<char, 1024> text{};
-  model.palette_text.copy(text.data(), text.size() - 1);
-  const auto use = static_cast<int>(model.palette_uses);
+  model.palette.text.copy(text.data(), text.size() - 1);
+  const auto use = static_cast<int>(model.palette.uses);
   int& focused_use = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("focused"), -1);
   if (std::exchange(focused_use, use) != use && !asks_to_discard) compat::focus_next_field();
   const std::string hint = asking == nullptr ? "search actions and scenarios"
                            : has_list        ? "search"
-                                             : asking->argument_hint;
+                                             : std::string(asking->info->arguments);
   ImGui::SetNextItemWidth(-1);
   ui.focus().begin_field("palette/text");
   const bool is_entered =
@@ -253,14 +251,14 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
           : ImGui::InputTextWithHint(("##text" + std::to_string(use)).c_str(), hint.c_str(), text.data(), text.size(),
                                      ImGuiInputTextFlags_EnterReturnsTrue);
   if (!asks_to_discard) ui.marks.mark_field("palette/text", hint);
-  const bool is_changed = model.palette_text != text.data();
-  if (is_changed) model.palette_row = 0;
-  model.palette_text = text.data();
-  ui.fonts.ask_for(model.palette_text);
+  const bool is_changed = model.palette.text != text.data();
+  if (is_changed) model.palette.row = 0;
+  model.palette.text = text.data();
+  ui.fonts.ask_for(model.palette.text);
 
   const std::vector<Offer> rows = palette_rows(model, actions, asking);
   std::optional<std::size_t> clicked;
-  const bool shows_gallery = opens && !model.palette_lists_files && model.palette_text.empty();
+  const bool shows_gallery = opens && !model.palette.lists_files && model.palette.text.empty();
   if (is_dialog) {
     clicked = draw_dialog_buttons(model, ui, rows);
     if (!asks_to_discard) draw_other_forms(model, ui);
@@ -271,15 +269,15 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
     if (rows.empty()) ui.quiet(asking == nullptr ? "No matching action or scenario." : "Enter confirms, Esc cancels.");
     ImGui::EndChild();
   } else if (const std::optional<std::string> file = gallery.draw(model, ui)) {
-    take_offer(model, ui, actions, {.action = "file.open", .argument = *file});
+    take_offer(model, ui, {action::open_file(*file), ""});
   }
-  if (is_click_beside_palette()) model.palette_is_open = false;
+  if (is_click_beside_palette()) model.close(Dialog::palette);
   ImGui::End();
   if (shows_gallery) return;
   if (clicked || (is_entered && !rows.empty()))
-    take_offer(model, ui, actions, rows[clicked.value_or(model.palette_row)]);
+    take_offer(model, ui, rows[clicked.value_or(model.palette.row)]);
   else if (is_entered && asking != nullptr)
-    take_offer(model, ui, actions, {.action = asking->name, .argument = model.palette_text});
+    take_offer(model, ui, offer_of(*asking->info, model.palette.text));
 }
 
 }  // namespace lockstep::viz

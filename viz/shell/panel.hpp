@@ -2,8 +2,8 @@
 //
 // A panel is one file in viz/panels/: a class derived from Panel with its own state in its members, and a line in
 // viz/panels/panels.cpp that makes it. It may
-//   - read the model; change it only through actions: `ui.outbox.ask("cursor.set", "4.2s")`
-//   - add actions of its own in `add_actions`; they are in the palette, in scripts and in the table of keys at once
+//   - read the model; change it only through actions: `ui.ask(action::set_cursor(at))`
+//   - give actions of all_actions.hpp their effect in `add_actions`; they are in the palette, in scripts and in the table of keys at once
 //   - look for a new recording, or for what its own thread has finished, in `pump`, which runs between two frames
 //   - give every control a name: `ui.mark("lab/ttl")` right after it. Names are "panel/control"; tests and scripts
 //     click on them. The controls of controls.hpp do so themselves, and take the keyboard's focus
@@ -13,7 +13,7 @@
 #include <algorithm>
 #include <string_view>
 
-#include "viz/shell/actions.hpp"
+#include "viz/shell/action_list.hpp"
 #include "viz/shell/fonts.hpp"
 #include "viz/shell/marks.hpp"
 #include "viz/shell/model.hpp"
@@ -26,7 +26,7 @@ struct Ui {
   const FontMetrics& metrics;
   const Look& look;
   Marks& marks;
-  Outbox& outbox;
+  std::vector<Intent>& intents;  ///< done between two frames
   float wrap_at = 0;  ///< where words wrap: 0 at the panel's edge, else so many pixels wide (in tooltips)
   float touch_height = 0;             ///< the least of a control, for a finger; 0 for a mouse
   std::string* transcript = nullptr;  ///< if set, words are also added to it, a line each
@@ -35,7 +35,7 @@ struct Ui {
   float touchable(float height) const { return std::max(height, touch_height); }
   float em(float part = 1) const { return fonts.em() * part; }
   void mark(std::string_view name, bool is_enabled = true) { marks.mark(name, is_enabled); }
-  void ask(std::string_view action, std::string argument = "") { outbox.ask(action, std::move(argument)); }
+  void ask(Intent intent) { intents.push_back(std::move(intent)); }
 
   // Words in a face and colour of the look; they wrap at the panel's edge.
   void words(std::string_view text, Face face, Colour colour) const;
@@ -76,7 +76,7 @@ class Panel {
   virtual bool reads_trace_only() const { return false; }
   virtual void add_actions(ActionList&) {}
   /// Of a panel that fills the window, before any action. True: it has done what the action means there.
-  virtual bool takes_over(Model&, std::string_view /*action*/, const std::string& /*argument*/) { return false; }
+  virtual bool takes_over(Model&, const Intent&) { return false; }
   /// Between two frames, before drawing. May change the model.
   virtual void pump(Model&) {}
   /// While true the window keeps coming back soon, and scripts wait.

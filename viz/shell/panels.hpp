@@ -8,7 +8,7 @@
 
 namespace lockstep::viz {
 
-/// It is open exactly while Model::is_editing.
+/// It is open exactly while EditorState::is_open.
 inline constexpr std::string_view editor_tab = "lab";
 
 /// In the order of their tabs.

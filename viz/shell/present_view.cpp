@@ -29,56 +29,35 @@ stage::Screen screen_in_pane(stage::StageInput input, const stage::Caption& capt
 }  // namespace
 
 void PresentView::add_actions(ActionList& list) {
-  list.add({.name = "present.toggle",
-            .title = "Present: the stage fills the window",
-            .keys = {"F2"},
-            .run = [](Model& model, const std::string&) {
-              if (!model.is_presenting || model.shows_start() || model.shows_page()) return model.present();
-              model.is_presenting = model.is_playing = false;
-            }});
-  list.add_unlisted({.name = "present.stop",
-                     .title = "Stop presenting",
-                     .keys = {"Esc"},
-                     .run = [](Model& model, const std::string&) { model.is_presenting = model.is_playing = false; },
-                     .scope = KeyScope::presenting});
-  const auto add = [&](const char* name, const char* title, const std::vector<std::string>& keys, auto where,
+  const auto stop = [](Model& model) {
+    model.screens.end_presentation();
+    model.is_playing = false;
+  };
+  list.add(action::toggle_presenting, [stop](Model& model) {
+    !model.screens.is_presenting() || model.shows_start() || model.screens.shows_page() ? model.present() : stop(model);
+  });
+  list.add(action::stop_presenting, stop);
+  const auto add = [&](const ActionOf<>& step, const std::function<std::size_t(const Model&)>& where,
                        bool moves = false) {
-    list.add({.name = name,
-              .title = title,
-              .keys = keys,
-              .run =
-                  [=, this](Model& model, const std::string&) {
-                    if (!model.has_run()) return;
-                    if (!model.shows(Pane::stage)) model.is_presenting = true;
-                    model.is_playing = false;
-                    follow(model);
-                    go_to(model, where(model), moves);
-                  },
-              .scope = KeyScope::presenting});
+    list.add(step, [=, this](Model& model) {
+      if (!model.has_run()) return;
+      if (!model.shows(Pane::stage)) model.show_only_stage();
+      model.is_playing = false;
+      follow(model);
+      go_to(model, where(model), moves);
+    });
   };
   add(
-      "present.next", "Present the next step", {"Right", "PageDown", "Down", "Enter", "J"},
-      [this](const Model& model) { return steps_before(model) + 1; }, true);
-  add("present.previous", "Present the previous step", {"Left", "PageUp", "Up", "Backspace", "K"},
+      action::present_next, [this](const Model& model) { return steps_before(model) + 1; }, true);
+  add(action::present_previous,
       [this](const Model& model) { return steps_before(model) - (moment_.value_or(0) > 0 && !shows_lesson_ ? 1 : 0); });
-  add("present.first", "Present from the start", {"Home"}, [](const Model&) { return std::size_t{0}; });
-  add("present.last", "Present the verdict", {"End"}, [this](const Model&) { return run_->steps.size(); });
-  add("present.failure", "Present the failure, and then the first of each other kind", {},
-      [this](const Model& model) { return next_failure(model); });
-  add("present.cause", "Present the cause, then the failure, then the first of each other kind", {"N"},
-      [this](const Model& model) {
-        return steps_before(model) < run_->causing_moment() ? run_->causing_moment() : next_failure(model);
-      });
-  list.add({.name = "present.all-steps",
-            .title = "Present every step, or only the story",
-            .keys = {"A"},
-            .run = [](Model& model, const std::string&) { model.shows_all_steps = !model.shows_all_steps; },
-            .scope = KeyScope::presenting});
-  list.add({.name = "window.full-screen",
-            .title = "Full screen",
-            .keys = {"F"},
-            .run = [](Model& model, const std::string&) { model.host_request = "full-screen"; },
-            .scope = KeyScope::presenting});
+  add(action::present_first, [](const Model&) { return std::size_t{0}; });
+  add(action::present_last, [this](const Model&) { return run_->steps.size(); });
+  add(action::present_failure, [this](const Model& model) { return next_failure(model); });
+  add(action::present_cause, [this](const Model& model) {
+    return steps_before(model) < run_->causing_moment() ? run_->causing_moment() : next_failure(model);
+  });
+  list.add(action::toggle_full_screen, [](Model& model) { model.host_request = HostRequest::full_screen; });
 }
 
 std::size_t PresentView::next_failure(const Model& model) const {
@@ -100,16 +79,17 @@ std::string PresentView::text() const {
 }
 
 void PresentView::follow(Model& model) {
-  const bool is_new = run_ == nullptr || run_->recording != model.recording || has_all_steps_ != model.shows_all_steps;
+  const bool is_new =
+      run_ == nullptr || run_->recording != model.recording || has_all_steps_ != model.display.shows_all_steps;
   if (is_new) {
     // An edit neither adds nor removes the plot, so that no box moves away from the pointer.
     std::optional<std::string_view> plot;
-    if (run_ != nullptr && !model.edits.empty() && path_ == model.shown_path)
+    if (run_ != nullptr && !model.edited.edits.empty() && path_ == model.files.shown_path)
       plot = run_->cast.plotted ? run_->recording->trace().name_of(run_->cast.plotted) : "";
     run_ = std::make_shared<const stage::Walkthrough>(
-        model.recording, model.shows_all_steps ? stage::Telling::full : stage::Telling::story, plot);
-    has_all_steps_ = model.shows_all_steps;
-    path_ = model.shown_path;
+        model.recording, model.display.shows_all_steps ? stage::Telling::full : stage::Telling::story, plot);
+    has_all_steps_ = model.display.shows_all_steps;
+    path_ = model.files.shown_path;
   }
   if (!is_new && model.cursor.at == cursor_) return;
   const TrueTime at = cursor_ = model.cursor.at;
@@ -138,14 +118,15 @@ std::size_t PresentView::steps_before(const Model& model) const {
 }
 
 void PresentView::go_to(Model& model, std::size_t moment, bool moves) {
-  shows_lesson_ = moment > run_->steps.size() && !model.recording->scenario.lesson.empty() && model.edits.empty();
+  shows_lesson_ =
+      moment > run_->steps.size() && !model.recording->scenario.lesson.empty() && model.edited.edits.empty();
   moment = std::min(moment, run_->steps.size());
   if (moment_ != moment) seconds_on_step_ = moves && moment_ ? 0 : step_is_over;
   moment_ = moment;
   model.cursor = {run_->moments[moment].at, run_->moments[moment].fact};
   cursor_ = model.cursor.at;
   if (const double at = model.axis.position(static_cast<double>(cursor_.ns()));
-      !model.is_presenting && (at < model.view.begin || at > model.view.end))
+      !model.screens.is_presenting() && (at < model.view.begin || at > model.view.end))
     model.view.reveal(model.axis, at);
 }
 
@@ -168,12 +149,12 @@ void PresentView::play(Model& model) {
 }
 
 stage::Caption PresentView::caption(const Model& model) const {
-  if (!model.edit_problem.empty()) return {"This version cannot be run: " + model.edit_problem, Tone::danger};
+  if (!model.edited.problem.empty()) return {"This version cannot be run: " + model.edited.problem, Tone::danger};
   const std::size_t before = steps_before(model);
   const Scenario& scenario = model.recording->scenario;
   if (before == 0)
     return {
-        !model.edits.empty()        ? "Edited: " + model.edits + '.'
+        !model.edited.edits.empty() ? "Edited: " + model.edited.edits + '.'
         : scenario.question.empty() ? title_of(model)
                                     : scenario.question,
         Tone::plain,
@@ -181,10 +162,10 @@ stage::Caption PresentView::caption(const Model& model) const {
   if (shows_lesson_) return {scenario.question, Tone::plain, scenario.lesson, true};
   const stage::Step& step = run_->steps[before - 1];
   if (const std::string doubt =
-          before == run_->steps.size() && !model.edits.empty() ? doubt_about(*model.recording) : "";
+          before == run_->steps.size() && !model.edited.edits.empty() ? doubt_about(*model.recording) : "";
       !doubt.empty())
     return {step.text + ' ' + doubt + '.', step.tone == Tone::good ? Tone::plain : step.tone, step.detail};
-  if (before == run_->steps.size() && step.tone == Tone::good && !model.edits.empty())
+  if (before == run_->steps.size() && step.tone == Tone::good && !model.edited.edits.empty())
     return {step.text + " That holds for this timing only: drag a fault, or press Find a failure.", Tone::plain,
             step.detail};
   if (moment_ || before == run_->steps.size() || step.kind == stage::StepKind::skipped)
@@ -233,12 +214,12 @@ void PresentView::stop_at(Model& model, Duration at) {
 
 void PresentView::inject(Model& model, Ui& ui, const LiveFault& fault) {
   stop_at(model, fault.at);
-  ui.ask("fault.live", fault.argument());
+  ui.ask(action::inject_live(fault));
 }
 
 void PresentView::open_menu(Model& model, Ui& ui, const LiveFault& fault) {
   stop_at(model, fault.at);
-  ui.ask("hand.open", fmt::format("{} {}", fault.at.count(), fault.processes.front()));
+  ui.ask(action::open_fault_menu(TrueTime(fault.at), fault.processes.front(), {}));
 }
 
 void PresentView::take_drop(Model& model, Ui& ui, Point pointer) {
@@ -271,7 +252,7 @@ void PresentView::take_drags(Model& model, Ui& ui, Point pointer) {
   if (!grip_ && ImGui::IsItemHovered() && scrubber.track.grown(2 * reach).contains(pointer)) {
     Grip grip{.scale = scrubber, .x = pointer.x};
     for (const stage::Scrubber::Fault& fault : scrubber.faults)
-      for (const FaultBar& bar : model.fault_bars) {
+      for (const FaultBar& bar : model.edited.fault_bars) {
         const std::string_view process = fault.processes.empty() ? "" : model.trace().name_of(fault.processes.front());
         const Area zone{fault.area.left - reach, fault.area.top, fault.area.right + reach, fault.area.bottom};
         if (bar.process != process || TrueTime(bar.begin) != fault.begin || !zone.contains(pointer)) continue;
@@ -294,15 +275,13 @@ void PresentView::take_drags(Model& model, Ui& ui, Point pointer) {
       return snapped(static_cast<double>(length.count()), resolution);
     };
     if (grip_->stretches)
-      ui.ask("fault.stretch",
-             fmt::format("{} {}", bar.index, std::max(rounded(time - bar.begin), Duration(1ms)).count()));
+      ui.ask(action::stretch_fault(bar.index, std::max(rounded(time - bar.begin), Duration(1ms))));
     else
-      ui.ask("fault.move",
-             fmt::format("{} {}", bar.index,
-                         std::max(bar.begin + rounded(time - grip_->scale.time_at(grip_->x)), Duration(0)).count()));
+      ui.ask(action::move_fault(bar.index,
+                                std::max(bar.begin + rounded(time - grip_->scale.time_at(grip_->x)), Duration(0)), ""));
   }
   if (ImGui::IsItemActive()) return;
-  if (grip_->bar) ui.ask("lab.end-drag");
+  if (grip_->bar) ui.ask(action::end_drag());
   grip_.reset();
 }
 
@@ -327,7 +306,7 @@ void PresentView::mark_controls(Model& model, Ui& ui) {
                  around(layout.curve(a, b).at(0.41F)).grown(ui.em(0.4F))};
     if (const auto fault = pressed(std::move(link), {stage::Target::Part::link, a, b})) inject(model, ui, *fault);
   }
-  if (!model.is_presenting) return;
+  if (!model.screens.is_presenting()) return;
   ui.marks.mark("stage/timeline", screen_->scrubber.track);
   for (std::size_t i = 0; i < screen_->scrubber.faults.size(); ++i)
     ui.marks.mark(fmt::format("stage/fault/{}", i), screen_->scrubber.faults[i].area);
@@ -354,11 +333,11 @@ void PresentView::draw(Model& model, Ui& ui, const Area& area, double seconds) {
       .smallest = stage::smallest_line(area, ui.fonts.scale())};
   const TrueTime end =
       grip_ ? grip_->scale.end : std::max(stage::scrubber_end(*model.recording), now.run->moments.back().at);
-  screen_ = model.is_presenting ? stage::draw_screen(input, caption_, end, grip_ && grip_->bar)
-                                : screen_in_pane(input, caption_, ui.em());
+  screen_ = model.screens.is_presenting() ? stage::draw_screen(input, caption_, end, grip_ && grip_->bar)
+                                          : screen_in_pane(input, caption_, ui.em());
   draw_sheet(screen_->sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
   mark_controls(model, ui);
-  if (model.is_presenting) take_drags(model, ui, pointer);
+  if (model.screens.is_presenting()) take_drags(model, ui, pointer);
   take_drop(model, ui, pointer);
   take_clicks(model, ui);
 }

@@ -23,16 +23,16 @@ void RunSoFar::pump(const Model& whole) {
     // The first messages leave room for the next ones.
     const std::int64_t shortest = 8 * std::max<std::int64_t>(of_->scene.typical_flight, 1000);
     if (until_.ns() < shortest) model.axis = Axis(Scale::linear, 0, shortest, {}, 0);
-    model.shows_messages = until_ > TrueTime();
+    model.display.shows_messages = until_ > TrueTime();
     model.view.fit_all(model.axis);
     model.view.end += model.axis.length() / 10;  // for the labels of the newest events
   }
-  model.steps_by_hand = true;
-  model.theme = whole.theme;
-  model.shows_details = whole.shows_details;
+  model.go_to(RunScreen{.is_by_hand = true});
+  model.display.theme = whole.display.theme;
+  model.display.shows_details = whole.display.shows_details;
   // Lanes that are merged or hidden until they differ would jump from move to move.
   constexpr std::size_t lanes_max = 6;
-  model.shows_all_lanes = whole.shows_all_lanes || whole.recording->scene.lanes.size() <= lanes_max;
+  model.display.shows_all_lanes = whole.display.shows_all_lanes || whole.recording->scene.lanes.size() <= lanes_max;
   model.set_cursor(whole.cursor.at);
 }
 

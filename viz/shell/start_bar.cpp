@@ -12,38 +12,38 @@
 #include "viz/shell/advice_page.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"
+#include "viz/shell/panels.hpp"
 
 namespace lockstep::viz {
 
 void add_start_actions(ActionList& list) {
-  list.add({.name = "start.open", .title = "The start screen", .run = [](Model& model, const std::string&) {
-              const std::optional<std::string> file = story_named("redlock-pause-after-check", model.catalogue);
-              if (!file) return;
-              model.go_to(Screen::run);
-              model.is_presenting = true;
-              model.steps_by_hand = false;
-              model.start_opening = model.openings + 1;
-              model.wishes.push_back({Wish::Action::open, *file});
-            }});
+  list.add(action::open_start, [](Model& model) {
+    const std::optional<std::string> file = story_named("redlock-pause-after-check", model.host.catalogue);
+    if (!file) return;
+    model.go_to(StartScreen{model.openings + 1});
+    model.wishes.push_back({Wish::Action::open, *file});
+  });
 }
 
 static void draw_start_bar(Ui& ui, const Area& area, bool has_two_rows) {
   struct Way {
-    const char *mark, *action, *title, *text, *then = nullptr;
+    const char* mark;
+    const ActionInfo* action;
+    const char *title, *text;
   };
   constexpr std::array<Way, 5> ways = {
-      {{"start/learn", "course.open", "Learn", "Predict a failure, watch it, and fix it."},
-       {"start/build", "scenario.new", "Build a scenario", "Pick a lock, and drag faults onto it."},
-       {"start/compare", "experiment.example", "Compare locks", "The same faults, over many runs."},
-       {"start/choose", "choose.open", "Choose a TTL", "How many jobs a month run twice?"},
-       {"start/test", "lua.new", "Test a lock", "Write it in Lua, and find a failure.", "panel.lab"}}};
+      {{"start/learn", &action::open_course, "Learn", "Predict a failure, watch it, and fix it."},
+       {"start/build", &action::new_scenario, "Build a scenario", "Pick a lock, and drag faults onto it."},
+       {"start/compare", &action::open_example, "Compare locks", "The same faults, over many runs."},
+       {"start/choose", &action::open_advice, "Choose a TTL", "How many jobs a month run twice?"},
+       {"start/test", &action::new_lua, "Test a lock", "Write it in Lua, and find a failure."}}};
   const float columns = has_two_rows ? 3 : 5, high = area.height() / (has_two_rows ? 2.0F : 1.0F);
   const float gap = high / 10;
   float wide = (area.width() - (columns + 1) * gap) / columns;
   Sheet sheet;
   Point at{area.left + gap, area.top};
   for (const Way& way : ways) {
-    if (way.action == std::string_view("choose.open") && !has_advice()) continue;
+    if (way.action == &action::open_advice && !has_advice()) continue;
     if (at.x + wide > area.right) {
       at = {area.left + gap, at.y + high};
       wide = (area.width() - 3 * gap) / 2;
@@ -52,8 +52,8 @@ static void draw_start_bar(Ui& ui, const Area& area, bool has_two_rows) {
     at.x += wide + gap;
     ImGui::SetCursorScreenPos({card.left, card.top});
     if (invisible_button(ui, way.mark, way.title, {wide, card.height()})) {
-      ui.ask(way.action);
-      if (way.then != nullptr) ui.ask(way.then);
+      ui.ask({way.action});
+      if (way.action == &action::new_lua) ui.ask(action::open_panel(std::string(editor_tab)));
     }
     sheet.fill(card, mixed(ui.look.raised, ui.look.past, ImGui::IsItemHovered() ? 0.4 : 0.2), gap);
     const Area words = card.grown(-0.8F * gap);
@@ -73,7 +73,7 @@ Area draw_start_screen(const Model& model, Ui& ui, const Area& area) {
   };
   ImGui::SetCursorScreenPos({area.left + ui.em(0.7F), area.top + ui.em(0.4F)});
   ui.words(fmt::format("{} on {} {} servers: {}", capitalised(title_of_lock(scenario.algorithm)), scenario.nodes.size(),
-                       capitalised(scenario.service), model.edits.empty() ? scenario.title : "your own run"),
+                       capitalised(scenario.service), model.edited.edits.empty() ? scenario.title : "your own run"),
            Face::title, ui.look.ink);
   ui.mark("start/title");
   const bool is_narrow = area.width() < ui.em(40);

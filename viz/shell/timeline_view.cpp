@@ -23,9 +23,9 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
                             .width = area.width(),
                             .height = area.height(),
                             .scroll = model.scroll * ui.em(),
-                            .own_time = model.own_time,
-                            .details = model.shows_details,
-                            .overview = !model.steps_by_hand && area.height() > ui.em(18),
+                            .own_time = model.display.own_time,
+                            .details = model.display.shows_details,
+                            .overview = !model.screens.is_by_hand() && area.height() > ui.em(18),
                             .cursor = model.cursor.at,
                             .selected = model.selected,
                             .pointed_at = pointed_at_,
@@ -33,12 +33,12 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
                             .relations = model.relations.get(),
                             .matches = model.matches.get(),
                             .folding = model.shown_folding(),
-                            .messages = model.shows_messages,
+                            .messages = model.display.shows_messages,
                             .cause = &model.cause()};
   // By hand nothing is selected or filtered, so these tell when to paint again.
   std::optional<PaintedFor> now;
-  if (model.steps_by_hand && model.hides_end() && !ImGui::IsAnyMouseDown())
-    now = {model.version, model.view, input.width, input.height, input.scroll, model.theme, input.details, input.folding, model.cursor.at, pointed_at_};
+  if (model.screens.is_by_hand() && model.hides_end() && !ImGui::IsAnyMouseDown())
+    now = {model.version, model.view, input.width, input.height, input.scroll, model.display.theme, input.details, input.folding, model.cursor.at, pointed_at_};
   if (!now || now != painted_for_) {
     picture_ = paint_timeline(input);
     mesh_.clear();
@@ -59,7 +59,7 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
   const double cursor = model.axis.position(static_cast<double>(model.cursor.at.ns()));
   if (const int step = ui.marks.mark_stop({.name = "timeline/ruler", .label = "Cursor", .area = shifted(picture_.layout.ruler), .kind = TabStop::Kind::slider,
                                            .value = time_words(model, model.cursor.at), .position = (cursor - model.axis.first()) / model.axis.length()}).step)
-    ui.ask("cursor.set", std::to_string(std::llround(std::max(0.0, model.axis.time(cursor + step * model.view.length() / 50)))));
+    ui.ask(action::set_cursor(TrueTime(Duration(std::llround(std::max(0.0, model.axis.time(cursor + step * model.view.length() / 50)))))));
   ui.marks.mark("timeline/overview", shifted(picture_.layout.overview));
   ui.marks.mark("timeline/strips", shifted({0, picture_.layout.strips.top, picture_.layout.plot.right,
                                             picture_.layout.strips.bottom}));
@@ -71,7 +71,7 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
     ui.marks.mark("lane/" + name, label);
     if (!model.is_read_only() && box.life >= picture_.layout.lanes.top && box.life <= picture_.layout.lanes.bottom &&
         ui.focus().add({"lane/" + name, "Faults of " + name, label.grown(-2)}).is_pressed)
-      ui.ask("hand.open", fmt::format("{} {}", model.cursor.at.ns(), name));
+      ui.ask(action::open_fault_menu(model.cursor.at, name, {}));
   }
   const Point pointer{ImGui::GetIO().MousePos.x - area.left, ImGui::GetIO().MousePos.y - area.top};
   if (fault_handles_.draw(model, ui, picture_.layout, picture_.hits, origin, !message_handles_.covers(pointer)) ||
@@ -89,24 +89,23 @@ void TimelineView::take_pointer(const Model& model, Ui& ui) {
   const double part =
       static_cast<double>(at.x - layout.plot.left) / std::max(1.0, static_cast<double>(layout.plot.width()));
   const auto time_at = [&](double where) {
-    return std::to_string(
+    return TrueTime(Duration(
         static_cast<std::int64_t>(std::clamp(model.axis.time(model.view.begin + where * model.view.length()), 0.0,
-                                             static_cast<double>(model.recording->scene.end))));
+                                             static_cast<double>(model.recording->scene.end)))));
   };
 
   if (is_hovered && io.MouseWheel != 0) {
     // One notch is one step, whatever a platform calls a notch.
     const double notches = std::clamp(static_cast<double>(io.MouseWheel), -3.0, 3.0);
     if (io.KeyShift)
-      ui.ask(notches > 0 ? "view.scroll-up" : "view.scroll", fmt::format("{}", std::fabs(notches) * 3));
+      ui.ask(action::scroll_up(notches * 3));
     else if (io.KeyCtrl)
-      ui.ask("view.pan-right", fmt::format("{}", -notches * 0.1));
+      ui.ask(action::pan_left(notches * 0.1));
     else
-      ui.ask(notches > 0 ? "view.zoom-in" : "view.zoom-out",
-             fmt::format("{} {}", std::pow(0.8, notches), std::clamp(part, 0.0, 1.0)));
+      ui.ask(action::zoom_in(std::pow(0.8, notches), part));
   }
   if (is_hovered && io.MouseWheelH != 0)
-    ui.ask("view.pan-right", fmt::format("{}", std::clamp(-static_cast<double>(io.MouseWheelH), -3.0, 3.0) * 0.1));
+    ui.ask(action::pan_right(std::clamp(-static_cast<double>(io.MouseWheelH), -3.0, 3.0) * 0.1));
 
   const Hit* under = is_hovered ? hit_at(picture_, at, ui.em(0.35F)) : nullptr;
   if (ImGui::IsItemActivated()) {
@@ -127,59 +126,58 @@ void TimelineView::take_pointer(const Model& model, Ui& ui) {
     const ImVec2 moved = ImGui::GetMouseDragDelta(ImGuiMouseButton_Left, 0);
     if (std::hypot(moved.x, moved.y) > ui.em(0.3F)) has_moved_ = true;
     if (drag_ == Drag::pan && has_moved_) {
-      ui.ask("view.pan-right", fmt::format("{}", -static_cast<double>(io.MouseDelta.x) /
-                                                     std::max(1.0, static_cast<double>(layout.plot.width()))));
-      if (io.MouseDelta.y != 0) ui.ask("view.scroll", fmt::format("{}", -io.MouseDelta.y / ui.em()));
+      ui.ask(action::pan_left(io.MouseDelta.x / std::max(1.0F, layout.plot.width())));
+      if (io.MouseDelta.y != 0) ui.ask(action::scroll_up(io.MouseDelta.y / ui.em()));
     }
     if (drag_ == Drag::range && has_moved_)
-      ui.ask("range.set", time_at(std::min(range_from_, part)) + " " + time_at(std::max(range_from_, part)));
+      ui.ask(action::set_range(time_at(std::min(range_from_, part)), time_at(std::max(range_from_, part))));
     if (drag_ == Drag::overview || drag_ == Drag::overview_left || drag_ == Drag::overview_right)
       take_overview(model, ui, at);
   }
   if (is_held && drag_ == Drag::cursor && !ImGui::IsMouseDown(ImGuiMouseButton_Right))
-    ui.ask("cursor.set", time_at(part));
+    ui.ask(action::set_cursor(time_at(part)));
 
   if (ImGui::IsItemDeactivated() && !has_moved_ && ImGui::IsMouseReleased(ImGuiMouseButton_Right)) {
-    std::string who = "-";
+    std::optional<std::string> who;
     for (std::size_t i = 0; i < layout.boxes.size(); ++i)
       if (at.y >= layout.boxes[i].top && at.y < layout.boxes[i].bottom && layout.lanes.contains({layout.lanes.left, at.y}))
         who = model.trace().name_of(model.recording->scene.lanes[i].process);
-    ui.ask("hand.open", fmt::format("{} {} {}", time_at(part), who,
-                                    under != nullptr && under->kind == Hit::Target::fact ? std::to_string(under->fact) : ""));
+    const bool is_on_event = under != nullptr && under->kind == Hit::Target::fact;
+    ui.ask(action::open_fault_menu(time_at(part), who, is_on_event ? std::optional<std::size_t>(under->fact) : std::nullopt));
   }
   if (ImGui::IsItemDeactivated()) {
     if (drag_ == Drag::pan && !has_moved_ && !ImGui::IsMouseReleased(ImGuiMouseButton_Right)) {
       if (under == nullptr) {
-        if (at.x > layout.plot.left) ui.ask("cursor.set", time_at(part));
-        ui.ask("select.none");
+        if (at.x > layout.plot.left) ui.ask(action::set_cursor(time_at(part)));
+        ui.ask(action::cancel());
       } else if (under->kind == Hit::Target::lane) {
         const ProcessId process = model.recording->scene.lanes[under->index].process;
         const Folding* folding = model.shown_folding();
         if (folding != nullptr && folding->stands_for[under->index] > 1) {
-          ui.ask("lanes.toggle");
+          ui.ask(action::toggle_lanes());
           return void(drag_ = Drag::none);
         }
         const bool is_chosen = model.lane && *model.lane == process;
-        ui.ask("select.lane", is_chosen ? "" : std::string(model.trace().name_of(process)));
-      } else if (under->kind == Hit::Target::step && !model.steps_by_hand) {
-        ui.ask("why.step", std::to_string(under->index + 1));
-      } else if (under->kind == Hit::Target::flag && !model.steps_by_hand) {
-        ui.ask("why.show", std::to_string(under->index + 1));
+        ui.ask(action::select_lane(is_chosen ? "" : std::string(model.trace().name_of(process))));
+      } else if (under->kind == Hit::Target::step && !model.screens.is_by_hand()) {
+        ui.ask(action::go_to_step(under->index + 1));
+      } else if (under->kind == Hit::Target::flag && !model.screens.is_by_hand()) {
+        ui.ask(action::explain_violation(under->index + 1));
       } else if (under->kind != Hit::Target::strip) {
-        ui.ask("select.fact", std::to_string(under->fact));
+        ui.ask(action::select_event(under->fact));
       }
     }
     drag_ = Drag::none;
   }
   if (is_hovered && ImGui::IsMouseDoubleClicked(ImGuiMouseButton_Left)) {
     if (layout.overview.contains(at) || under == nullptr)
-      ui.ask("view.fit");
+      ui.ask(action::fit_view());
     else
-      ui.ask("view.fit-selection");
+      ui.ask(action::fit_selection());
   }
   pointed_at_ = under != nullptr && under->kind == Hit::Target::fact ? model.recording->fact(under->fact).message
                                                                    : MessageId();
-  if (model.is_editing && fault_handles_.is_pointed_at() && !is_held)
+  if (model.editor.is_open && fault_handles_.is_pointed_at() && !is_held)
     ImGui::SetTooltip("Drag to move it; drag an end to stretch it");
   else if (under != nullptr && !is_held &&
            !(message_handles_.is_pointed_at() && model.recording->fact(under->fact).kind == FactKind::message_sent))
@@ -210,7 +208,7 @@ void TimelineView::take_overview(const Model& model, Ui& ui, Point at) {
     begin = here - model.view.length() / 2;
     end = here + model.view.length() / 2;
   }
-  ui.ask("view.positions", fmt::format("{} {}", begin, end));
+  ui.ask(action::zoom_to_positions(begin, end));
 }
 
 void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
@@ -221,7 +219,7 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
   switch (hit.kind) {
     case Hit::Target::flag:
       ui.words(plain_words(model, recording.run.violations[hit.index]), Face::text, ui.look.danger_text);
-      if (!model.steps_by_hand) ui.quiet("click to see why");
+      if (!model.screens.is_by_hand()) ui.quiet("click to see why");
       break;
     case Hit::Target::lane: {
       const Lane& lane = recording.scene.lanes[hit.index];
@@ -246,7 +244,7 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
     case Hit::Target::band:
       ui.words(fmt::format("{} {}", recording.scene.bands[hit.index].attempts.size(),
                            recording.scene.bands[hit.index].kind == Band::Kind::renewed ? "renewals" : "attempts without success"));
-      if (!model.steps_by_hand) ui.quiet("click or zoom in to see their messages");
+      if (!model.screens.is_by_hand()) ui.quiet("click or zoom in to see their messages");
       break;
     case Hit::Target::undrawn:
       break;

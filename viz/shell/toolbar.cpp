@@ -16,11 +16,10 @@ namespace {
 struct Tool {
   std::string label;  // empty: it is left out
   std::string mark;
-  const char* action = "";
+  Intent intent{};
   const char* hint = "";
   bool is_enabled = true;
   std::optional<bool> is_on{};
-  std::string argument{};
   const char* as_wide_as = nullptr;  // for a label that changes
 };
 using Tools = std::vector<Tool>;
@@ -67,80 +66,86 @@ class Toolbar {
   bool fits(const ToolGroup& group) const { return width_ >= ui_.em(group.window_min); }
   bool is_phone() const { return width_ < ui_.em(34); }
   float group_gap() const { return is_phone() ? 0 : ui_.em(0.45F); }
-  bool has_document() const { return model_.has_run() && !model_.shows_page(); }
+  bool has_document() const { return model_.has_run() && !model_.screens.shows_page(); }
   bool can_edit() const { return has_document() && !model_.is_read_only(); }
-  bool shows_run() const { return has_document() && model_.screen == Screen::run; }
+  bool shows_run() const { return has_document() && model_.screens.is_on_run(); }
   bool shows_start() const { return shows_run() && model_.shows_start(); }
-  bool has_own_file() const { return model_.edits_in_place() && !model_.document.path.empty(); }
+  bool has_own_file() const { return model_.edits_in_place() && !model_.files.document.path.empty(); }
 
   std::vector<ToolGroup> left_groups() const {
-    const Tool home{
-        "Home",       "home", has_threads ? "start.open" : "site.home", "The first screen", !model_.catalogue.empty(),
-        shows_start()};
+    const Tool home{"Home",
+                    "home",
+                    has_threads ? action::open_start() : action::open_site_home(),
+                    "The first screen",
+                    !model_.host.catalogue.empty(),
+                    shows_start()};
     const Tool course{
-        "Course", "course", "course.open", "Lessons and puzzles", true, model_.shows_course && !model_.shows_choose};
+        "Course", "course", action::open_course(""), "Lessons and puzzles", true, model_.screens.shows_course()};
     std::vector<ToolGroup> groups = {{0, {home}}, {74, {many_runs()}}, {52, pane_tools()}, {0, screen_tools()}};
-    if (!model_.course.empty()) groups.insert(groups.begin() + 1, {79, {course}});
+    if (!model_.host.course.empty()) groups.insert(groups.begin() + 1, {79, {course}});
     return groups;
   }
 
   std::vector<ToolGroup> right_groups() const {
-    const Tool undo{"Undo", "undo", "lab.undo", "Undo the last edit or move (Ctrl+Z)", can_edit() && model_.can_undo};
-    const Tool redo{"Redo", "redo", "lab.redo", "Ctrl+Y", can_edit() && model_.can_redo};
+    const Tool undo{"Undo", "undo", action::undo(), "Undo the last edit or move (Ctrl+Z)",
+                    can_edit() && model_.edited.can_undo};
+    const Tool redo{"Redo", "redo", action::redo(), "Ctrl+Y", can_edit() && model_.edited.can_redo};
     const Tools files = {
-        {"New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)"},
-        {"Open", "open", "file.choose", "The catalogue, or a file (Ctrl+O)"},
-        {"Save", "save", has_own_file() ? "lab.save" : "scenario.save-as", "Save as a file (Ctrl+S)", can_edit()},
-        {"Share", "share", "view.link", "Copy a link to what you see", can_edit()}};
+        {"New", "new", action::new_scenario(UnsavedEdits::ask), "Build a scenario from nothing (Ctrl+N)"},
+        {"Open", "open", action::choose_file(""), "The catalogue, or a file (Ctrl+O)"},
+        {"Save", "save", has_own_file() ? action::save("") : action::save_as(), "Save as a file (Ctrl+S)", can_edit()},
+        {"Share", "share", action::copy_link(""), "Copy a link to what you see", can_edit()}};
     return {{22, {undo}},
             {83, {redo}},
             {67, files},
-            {0, {{"More", "menu", "menu.open", "Exports, the timeline's options, and help"}}}};
+            {0, {{"More", "menu", action::open_more_menu(), "Exports, the timeline's options, and help"}}}};
   }
 
   Tool experiment() const {
     return {"Experiment",
             "experiment",
-            "experiment.open",
+            action::open_experiment(),
             "Compare locks and settings over many runs",
             model_.has_run() && !model_.is_read_only(),
-            has_document() && model_.screen == Screen::experiment};
+            has_document() && model_.screens.is_on_experiment()};
   }
 
   Tool many_runs() const {
     Tool tool = experiment();
-    if (model_.real.recording)
-      tool = {"Real run", "compare/real", "compare.real", "Both runs on one time axis", has_document()};
-    if (model_.is_visiting)
-      tool = {"All runs", "compare/back", "panel.compare", "Back to the runs that this is one of", has_document()};
+    if (model_.comparison.real.recording)
+      tool = {"Real run", "compare/real", action::compare_real(), "Both runs on one time axis", has_document()};
+    if (model_.edited.is_visiting)
+      tool = {"All runs", "compare/back", action::return_to_comparison(), "Back to the runs that this is one of",
+              has_document()};
     tool.as_wide_as = "Experiment";
     return tool;
   }
 
   Tools pane_tools() const {
     Tools tools;
-    const bool is_in_workspace = shows_run() && !model_.is_presenting;
+    const bool is_in_workspace = shows_run() && !model_.screens.is_presenting();
     for (const PaneName& one : pane_names)
-      tools.push_back({one.title, fmt::format("pane/{}", one.name), "pane.toggle", one.hint, model_.can_show(one.pane),
-                       is_in_workspace && model_.shows(one.pane), one.name});
-    tools.push_back({"Present", "present", "present.toggle", "Hide everything but the stage (F2)", model_.has_run(),
-                     shows_run() && model_.is_presenting && !shows_start()});
+      tools.push_back({one.title, fmt::format("pane/{}", one.name), action::toggle_pane(one.pane), one.hint,
+                       model_.can_show(one.pane), is_in_workspace && model_.shows(one.pane)});
+    tools.push_back({"Present", "present", action::toggle_presenting(), "Hide everything but the stage (F2)",
+                     model_.has_run(), shows_run() && model_.screens.is_presenting() && !shows_start()});
     return tools;
   }
 
   Tools screen_tools() const {
-    if (model_.shows_choose) return {{"Close", "choose/viewer", "choose.close"}};
+    if (model_.screens.shows_advice()) return {{"Close", "choose/viewer", action::close_advice()}};
     if (!has_document()) return {};
-    if (model_.screen == Screen::experiment)
-      return {{"Scenario", "experiment/close", "experiment.close",
+    if (model_.screens.is_on_experiment())
+      return {{"Scenario", "experiment/close", action::close_experiment(),
                "The run and the editor of the scenario that the variants change"},
-              {"SVG", "experiment/svg", "export.svg", "Save the chart for a slide, as SVG (Ctrl+Shift+E)"},
-              {"PNG", "experiment/png", "experiment.png", "Save the chart for a slide, as PNG"}};
-    if (model_.screen == Screen::runs)
-      return {{"Close", "compare/close", "compare.close", "Esc"},
-              {is_phone() ? "In" : "Zoom in", "zoom-in", "view.zoom-in", "Ctrl and the wheel, or W. Drag to pan"},
-              {is_phone() ? "Out" : "Zoom out", "zoom-out", "view.zoom-out", "S"},
-              {"Fit", "fit", "view.fit", "Show the whole runs (Home)"}};
+              {"SVG", "experiment/svg", action::save_svg(""), "Save the chart for a slide, as SVG (Ctrl+Shift+E)"},
+              {"PNG", "experiment/png", action::save_chart_png(""), "Save the chart for a slide, as PNG"}};
+    if (model_.screens.is_on_comparison())
+      return {
+          {"Close", "compare/close", action::close_comparison(), "Esc"},
+          {is_phone() ? "In" : "Zoom in", "zoom-in", action::zoom_in({}, {}), "Ctrl and the wheel, or W. Drag to pan"},
+          {is_phone() ? "Out" : "Zoom out", "zoom-out", action::zoom_out({}, {}), "S"},
+          {"Fit", "fit", action::fit_view(), "Show the whole runs (Home)"}};
     Tools tools = cursor_tools();
     if (!is_phone()) tools.push_back(play_or_restart());
     return tools;
@@ -151,68 +156,76 @@ class Toolbar {
     const char* const back = is_phone() ? "Back" : "\u25C0 Back";
     const char* const next = is_phone() ? "Next" : "Next \u25B6";
     if (model_.is_scheduling())
-      return {
-          {back, "by-hand/previous", "schedule.previous", "Look back. A move there takes back the later ones (Left)"},
-          {next, "by-hand/next", "schedule.next"},
-          {is_phone() ? "Skip" : "Skip \u25B6\u25B6", "by-hand/skip", "schedule.skip",
-           "To the next grant, release, expiry or use of the data (N)"}};
+      return {{back, "by-hand/previous", action::by_hand_previous(),
+               "Look back. A move there takes back the later ones (Left)"},
+              {next, "by-hand/next", action::by_hand_next()},
+              {is_phone() ? "Skip" : "Skip \u25B6\u25B6", "by-hand/skip", action::by_hand_skip(),
+               "To the next grant, release, expiry or use of the data (N)"}};
     const bool has_stage = model_.shows(Pane::stage);
     Tool failure{is_phone() ? "Failure" : "To the failure", "present/failure",
-                 has_stage ? "present.failure" : "cursor.failure", "Go to the first violation, and then to the next"};
+                 has_stage ? action::present_failure() : action::go_to_failure(),
+                 "Go to the first violation, and then to the next"};
     if (model_.recording->verdict.passed())
-      failure = {is_phone() ? "Search" : "Find a failure", "present/find", "lab.find-failure",
+      failure = {is_phone() ? "Search" : "Find a failure", "present/find", action::find_failure(),
                  "Search for the fewest faults that break this lock", can_edit() && !model_.hides_end()};
     if (has_stage)
-      return {{back, "present/previous", "present.previous"}, {next, "present/next", "present.next"}, failure};
-    return {{back, "previous", "cursor.previous", "Previous event (,)"},
-            {next, "next", "cursor.next", "Next event (.)"},
+      return {{back, "present/previous", action::present_previous()},
+              {next, "present/next", action::present_next()},
+              failure};
+    return {{back, "previous", action::previous_event(), "Previous event (,)"},
+            {next, "next", action::next_event(), "Next event (.)"},
             failure};
   }
 
   /// By hand, nothing plays.
   Tool play_or_restart() const {
     if (model_.is_scheduling())
-      return {"Start again", "by-hand/restart", "schedule.restart", "From the start, without your moves"};
+      return {"Start again", "by-hand/restart", action::by_hand_restart(), "From the start, without your moves"};
     return {.label = model_.is_playing ? "Stop" : "Play",
             .mark = "play",
-            .action = "play.toggle",
+            .intent = action::toggle_play(),
             .hint = "Play or stop (Space); [ and ] change the speed",
             .as_wide_as = "Stop"};
   }
 
   Tools file_tools() const {
-    return {{"Save as", "save-as", "scenario.save-as", "Under another name, or as a view or a web page", can_edit()},
-            {"Timeline as SVG", "save-svg", "export.svg", "Ctrl+Shift+E", shows_run()},
-            {"Timeline as PNG", "save-png", "figure.png", "", shows_run()},
-            {"Recent work", "recent", "recent.open", "Your drafts and recent files", model_.has_recent_work()},
-            {"Undo all edits", "reset", "lab.reset", "Return to the original scenario", can_edit() && model_.can_undo}};
+    return {
+        {"Save as", "save-as", action::save_as(), "Under another name, or as a view or a web page", can_edit()},
+        {"Timeline as SVG", "save-svg", action::save_svg(""), "Ctrl+Shift+E", shows_run()},
+        {"Timeline as PNG", "save-png", action::save_png(""), "", shows_run()},
+        {"Recent work", "recent", action::open_recent(""), "Your drafts and recent files", model_.has_recent_work()},
+        {"Undo all edits", "reset", action::reset(), "Return to the original scenario",
+         can_edit() && model_.edited.can_undo}};
   }
 
   Tools timeline_tools() const {
     const bool is_whole = !model_.is_scheduling();
-    return {{"Fit", "fit", "view.fit", "Show the whole run (Home)"},
-            {"All lanes", "lanes", "lanes.toggle", "Or merge similar ones and hide minor clients (V)", true,
-             model_.shows_all_lanes},
-            {"Details", "details", "details.toggle", "Every message, command and TTL (M)", true, model_.shows_details},
-            {"Causes", "causes", "causes.toggle", "Causes and consequences of the selected event (C)", is_whole,
-             model_.shows_causes},
-            {"Own clocks", "own-time", "time.toggle", "Each lane by its own clock (O)", is_whole, model_.own_time},
-            {fmt::format("Scale: {}", name_of(model_.scale)), "scale", "scale.next",
+    return {{"Fit", "fit", action::fit_view(), "Show the whole run (Home)"},
+            {"All lanes", "lanes", action::toggle_lanes(), "Or merge similar ones and hide minor clients (V)", true,
+             model_.display.shows_all_lanes},
+            {"Details", "details", action::toggle_details(), "Every message, command and TTL (M)", true,
+             model_.display.shows_details},
+            {"Causes", "causes", action::toggle_causes(), "Causes and consequences of the selected event (C)", is_whole,
+             model_.display.shows_causes},
+            {"Own clocks", "own-time", action::toggle_own_clocks(), "Each lane by its own clock (O)", is_whole,
+             model_.display.own_time},
+            {fmt::format("Scale: {}", name_of(model_.scale)), "scale", action::next_scale(),
              "Linear, equal steps, or gaps squeezed (T)", is_whole}};
   }
 
   Tools viewer_tools() const {
-    return {{"All tabs", "more", "more.toggle", "Also Events, Verdicts and Legend", shows_run(), model_.shows_more},
-            {"All steps on the stage", "present/all", "present.all-steps", "Or only the story", shows_run(),
-             model_.shows_all_steps},
-            {"Full screen", "full-screen", "window.full-screen"},
-            {model_.theme == Theme::dark ? "Light theme" : "Dark theme", "theme", "theme.toggle", "L"},
-            model_.real.recording ? experiment() : Tool(),
-            has_advice() ? Tool{"Which TTL?", "choose", "choose.open",
+    return {{"All tabs", "more", action::toggle_all_tabs(), "Also Events, Verdicts and Legend", shows_run(),
+             model_.display.shows_more},
+            {"All steps on the stage", "present/all", action::toggle_all_steps(), "Or only the story", shows_run(),
+             model_.display.shows_all_steps},
+            {"Full screen", "full-screen", action::toggle_full_screen()},
+            {model_.display.theme == Theme::dark ? "Light theme" : "Dark theme", "theme", action::toggle_theme(), "L"},
+            model_.comparison.real.recording ? experiment() : Tool(),
+            has_advice() ? Tool{"Which TTL?", "choose", action::open_advice(),
                                 "How many jobs a month run twice, and what is the cheapest fix?"}
                          : Tool(),
-            {"All actions", "palette", "palette.toggle", "Search all actions (Ctrl+P)"},
-            {"Keys and gestures", "help", "help.toggle", "?"}};
+            {"All actions", "palette", action::toggle_palette(), "Search all actions (Ctrl+P)"},
+            {"Keys and gestures", "help", action::toggle_help(), "?"}};
   }
 
   float width_of(const Tool& tool) const {
@@ -233,8 +246,8 @@ class Toolbar {
                      .hint = tool.hint,
                      .is_on = tool.is_on,
                      .width = width_of(tool)})) {
-      ui_.ask("hand.close");
-      ui_.ask(tool.action, tool.argument);
+      ui_.ask(action::close_menu());
+      ui_.ask(tool.intent);
     }
     ImGui::PopStyleColor(3);
     ImGui::PopStyleVar();
@@ -270,9 +283,9 @@ class Toolbar {
     ImGui::SetNextItemWidth(-1);
     ui_.focus().begin_field("filter");
     if (ImGui::InputTextWithHint("##filter", "Filter: alice granted", text.data(), text.size()))
-      ui_.ask("filter.set", text.data());
+      ui_.ask(action::set_filter(text.data()));
     ui_.marks.mark_field("filter", "Filter");
-    if (ImGui::IsItemDeactivated() && compat::is_pressed(Key::enter, false)) ui_.ask("hand.close");
+    if (ImGui::IsItemDeactivated() && compat::is_pressed(Key::enter, false)) ui_.ask(action::close_menu());
     if (!ImGui::IsItemActive())
       explain_item(ui_,
                    "Words and fields:  alice lost  client:bob  at:>9.5s\nOr a sequence of events:  grant, then pause > "

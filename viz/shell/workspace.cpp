@@ -10,37 +10,35 @@
 namespace lockstep::viz {
 
 void App::add_workspace_actions() {
-  actions_.add({.name = "pane.toggle",
-                .title = "Show or hide the stage, the timeline or the code",
-                .run =
-                    [](Model& m, const std::string& name) {
-                      for (const PaneName& one : pane_names)
-                        if (name == one.name) return m.toggle(one.pane);
-                      m.notice = "expected stage, timeline or code";
-                    },
-                .argument_hint = "PANE",
-                .offers =
-                    [](const Model&) {
-                      std::vector<Offer> offers;
-                      offers.reserve(pane_names.size());
-                      for (const PaneName& one : pane_names)
-                        offers.push_back({"pane.toggle", one.name, one.title, one.hint});
-                      return offers;
-                    }});
-  actions_.add_unlisted(
-      {.name = "menu.open", .title = "Open the menu More", .run = [](Model& m, const auto&) { m.menu = "more"; }});
-  actions_.add_unlisted({.name = "choose.close", .title = "Close the TTL form", .run = [](Model& m, const auto&) {
-                           m.shows_choose = false;
-                         }});
-  actions_.add({.name = "touch.toggle", .title = "Large controls, for touch", .run = [](Model& m, const auto&) {
-                  m.is_touch = !m.is_touch;
-                }});
-  for (const bool presses : {false, true})
-    actions_.add_unlisted({.name = presses ? "focus.press" : "focus.set",
-                           .title = presses ? "Press the control that has the focus" : "Move the focus",
-                           .gesture = presses ? "Enter, Space" : "Tab, Shift+Tab",
-                           .run = [this, presses](Model&, const std::string& name) { marks_.focus.set(name, presses); },
-                           .argument_hint = "CONTROL"});
+  actions_.add(action::toggle_pane, &Model::toggle, [](const Model&) {
+    std::vector<Offer> offers;
+    for (const PaneName& one : pane_names) offers.push_back({action::toggle_pane(one.pane), one.title, one.hint});
+    return offers;
+  });
+  actions_.add(action::open_panel, [this](Model& m, const std::string& name) {
+    const Panel* const wanted = panel(name);
+    if (wanted == nullptr || wanted->dock() == Dock::over) {
+      m.notice = expected_argument("the name of a panel", name);
+      return;
+    }
+    m.display.shows_panels = true;
+    m.screens.end_presentation();
+    if (wanted->tab() != wanted->name()) m.display.shows_more = true;
+    open_tab(*wanted);
+  });
+  actions_.add(action::close_advice, [](Model& m) { m.screens.close_page<AdviceForm>(); });
+  actions_.add(action::set_focus, [this](Model&, const std::string& name) { marks_.focus.set(name, false); });
+  actions_.add(action::press_focus, [this](Model&, const std::string& name) { marks_.focus.set(name, true); });
+}
+
+App::TabAction::TabAction(const Panel& panel)
+    : name(fmt::format("panel.{}", panel.name())),
+      title(fmt::format("Panel: {}", panel.title())),
+      action{{.name = name, .title = title}} {}
+
+void App::add_tab_action(const Panel& panel) {
+  const TabAction& tab = tab_actions_.emplace_back(panel);
+  actions_.add(tab.action, [this, &panel](Model&) { perform(action::open_panel(std::string(panel.name()))); });
 }
 
 void App::draw_stage_pane(Ui& ui, const Area& area) {
@@ -69,7 +67,7 @@ void App::draw_panes(Ui& ui, const Area& area) {
   if (has_code) by_hand().draw_code(ui, code.grown(-gap));
   if (!has_timeline) return;
   timeline_.draw(timeline_model(), ui, lower);
-  model.signs = timeline_.picture().signs;
+  model.frame.signs = timeline_.picture().signs;
 }
 
 void App::draw_small_by_hand(Ui& ui, const Area& area) {
@@ -78,8 +76,8 @@ void App::draw_small_by_hand(Ui& ui, const Area& area) {
     ToggleRow panes(ui);
     for (const PaneName& one : pane_names)
       if (panes.add(fmt::format("by-hand/pane/{}", one.name), one.title, model.shows(one.pane)))
-        ui.ask("pane.toggle", one.name);
-    if (panes.add("by-hand/leave", "Whole run", false)) ui.ask("panel.story");
+        ui.ask(action::toggle_pane(one.pane));
+    if (panes.add("by-hand/leave", "Whole run", false)) ui.ask(action::open_panel("story"));
     const bool is_crowded = model.recording->scene.lanes.size() > 4;
     const ImVec2 at = ImGui::GetCursorScreenPos();
     const Area pane{at.x, at.y, at.x + ImGui::GetContentRegionAvail().x,

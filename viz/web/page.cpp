@@ -16,13 +16,33 @@
 
 namespace lockstep::viz {
 
+/// As web/site/viewer.js knows it.
+static const char* name_for_page(HostRequest request) {
+  switch (request) {
+    case HostRequest::full_screen:
+      return "full-screen";
+    case HostRequest::upload:
+      return "upload";
+    case HostRequest::home:
+      return "home";
+    case HostRequest::advice:
+      return "choose";
+    case HostRequest::next_puzzle:
+      return "next-puzzle";
+    case HostRequest::none:
+      break;
+  }
+  return "";
+}
+
 BrowserPage::BrowserPage(float scale, Theme theme)
     : fonts_(ImGui::GetIO(), find_fonts(""), letters_for(std::clamp(scale, 0.5F, 4.0F))),
       app_(fonts_),
       errands_(app_, [this] {
         const ImDrawData* const drawn = ImGui::GetDrawData();
-        return drawn == nullptr ? std::string()
-                                : png_of(rasterise(*drawn, *ImGui::GetIO().Fonts, Look(app_.model.theme).ground));
+        return drawn == nullptr
+                   ? std::string()
+                   : png_of(rasterise(*drawn, *ImGui::GetIO().Fonts, Look(app_.model.display.theme).ground));
       }) {
   ImGuiIO& io = ImGui::GetIO();
   io.IniFilename = nullptr;
@@ -31,15 +51,15 @@ BrowserPage::BrowserPage(float scale, Theme theme)
   io.SetClipboardTextFn = [](void*, const char* text) { browser_copy(text); };
   compat::map_keys(io);
   ImGui_ImplOpenGL3_Init("#version 300 es");
-  app_.model.theme = theme;
-  app_.model.catalogue = catalogue;
-  app_.model.has_address = true;
+  app_.model.display.theme = theme;
+  app_.model.host.catalogue = catalogue;
+  app_.model.host.has_address = true;
   errands_.on_saved = [](const std::string& path) { browser_download(path.c_str()); };
 }
 
 bool BrowserPage::frame(int width, int height, double seconds) {
   const bool was_busy = errands_.is_busy();
-  app_.model.host_request.clear();  // the page has read it in status()
+  app_.model.host_request = HostRequest::none;  // the page has read it in status()
   errands_.work();
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
@@ -56,7 +76,7 @@ bool BrowserPage::frame(int width, int height, double seconds) {
   ImGui::NewFrame();
   app_.frame(io.DisplaySize.x, io.DisplaySize.y, seconds);
   ImGui::Render();
-  const Colour ground = Look(app_.model.theme).ground;
+  const Colour ground = Look(app_.model.display.theme).ground;
   if (std::string drawn = frame_bytes(*ImGui::GetDrawData(), ground, width, height); drawn != on_screen_) {
     on_screen_ = std::move(drawn);
     browser_clear_canvas(ground.red, ground.green, ground.blue);
@@ -83,11 +103,11 @@ void BrowserPage::open_fragment(const std::string& fragment) {
 
 void BrowserPage::set_drafts(const Json& drafts) {
   Model& model = app_.model;
-  model.earlier_drafts.clear();
-  model.draft_times.clear();
+  model.drafts.earlier.clear();
+  model.drafts.times.clear();
   for (const Json& draft : drafts) {
-    const std::string& line = model.earlier_drafts.emplace_back(draft.value("text", ""));
-    if (const std::string time = draft.value("time", ""); !time.empty()) model.draft_times[line] = time;
+    const std::string& line = model.drafts.earlier.emplace_back(draft.value("text", ""));
+    if (const std::string time = draft.value("time", ""); !time.empty()) model.drafts.times[line] = time;
   }
 }
 
@@ -100,23 +120,24 @@ std::string BrowserPage::status() {
     status["title"] = title_of(model);
     const FileVerdict of_file = file_verdict(model);
     const std::string unmet = of_file.result == analysis::TestResult::held ? "" : of_file.label + ". ";
-    status["verdict"] = model.screen != Screen::run ? model.answer
-                        : model.hides_end()         ? ""
-                                                    : unmet + model.recording->conclusion_with_warning();
-    status["digest"] = to_hex((model.screen == Screen::runs ? model.shown_run() : *model.whole_run()).trace().digest());
+    status["verdict"] = !model.screens.is_on_run() ? model.experiment.answer
+                        : model.hides_end()        ? ""
+                                                   : unmet + model.recording->conclusion_with_warning();
+    status["digest"] =
+        to_hex((model.screens.is_on_comparison() ? model.shown_run() : *model.whole_run()).trace().digest());
     status["cursor"] = model.cursor.at.ns();
-    status["unsaved"] = model.has_unsaved_edits;
+    status["unsaved"] = model.edited.has_unsaved_edits;
   }
-  if (model.is_presenting || model.is_scheduling())
-    status["sentence"] = model.is_scheduling() ? model.sentence : app_.presenter().sentence();
-  status["solved"] = model.is_puzzle_solved;
-  status["request"] = std::exchange(model.shows_choose, false) ? "choose" : model.host_request;
+  if (model.screens.is_presenting() || model.is_scheduling())
+    status["sentence"] = model.is_scheduling() ? model.by_hand.sentence : app_.presenter().sentence();
+  status["solved"] = model.by_hand.is_puzzle_solved;
+  status["request"] = name_for_page(model.host_request);
   status.update(accessible_content(app_));
   status["openings"] = model.openings;
   status["isOpening"] = errands_.is_opening();
-  status["address"] = model.address;
-  status["draft"] = model.draft;
-  status["earlierDrafts"] = model.earlier_drafts;
+  status["address"] = model.address.fragment;
+  status["draft"] = model.drafts.current;
+  status["earlierDrafts"] = model.drafts.earlier;
   return status.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

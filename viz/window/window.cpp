@@ -98,19 +98,19 @@ class Window {
         return png_of(read_back(width, height));
       });
       session_ = &session;
-      app.model.theme = options_.theme;
-      app.model.catalogue = options_.catalogue;
-      app.model.real = options_.real;
-      app.model.course = options_.course;
-      app.model.is_presenting = options_.presents;
+      app.model.display.theme = options_.theme;
+      app.model.host.catalogue = options_.catalogue;
+      app.model.comparison.real = options_.real;
+      app.model.host.course = options_.course;
+      if (options_.presents) app.model.show_only_stage();
       session.keep_state_in(platform::state_folder());
       if (options_.shows_course) session.open_course("");
       if (!options_.view.empty()) session.open(options_.view);
       if (!options_.shows_course && !options_.shows_choose && !options_.presents && !options_.real.recording && is_first_visit())
-        app.perform("tour.start");
-      if (options_.shows_start) app.perform("start.open");
+        app.perform(action::start_tour());
+      if (options_.shows_start) app.perform(action::open_start());
       if (!options_.scenario.empty()) session.open(options_.scenario, options_.changes);
-      app.model.shows_choose |= options_.shows_choose;
+      if (options_.shows_choose) app.model.screens.open_page<AdviceForm>();
       loop(app, session);
       ImGui_ImplOpenGL3_Shutdown();
       ImGui_ImplGlfw_Shutdown();
@@ -201,13 +201,13 @@ class Window {
       }
       if (glfwWindowShouldClose(window_) != 0) {
         glfwSetWindowShouldClose(window_, GLFW_FALSE);  // there may be a question first
-        app.perform("quit");
+        app.perform(action::quit());
       }
       // A key that came while the last frames were drawn wants frames of its own: to be seen, and to be acted on.
       if (app.is_moving()) frames_left = frames_after_event;
       const bool was_busy = session.is_busy();
       session.work();
-      if (std::exchange(app.model.host_request, "") == "full-screen") full_screen_.toggle(window_);
+      if (std::exchange(app.model.host_request, HostRequest::none) == HostRequest::full_screen) full_screen_.toggle(window_);
       if (was_busy || session.is_busy()) frames_left = std::max(frames_left, 1);
       if (is_minimised()) continue;
       const double now = glfwGetTime();
@@ -215,7 +215,7 @@ class Window {
       draw(app, std::clamp(now - last, 1e-4, 0.1));
       last = now;
       if (first_cursor && app.model.has_run() && !session.is_busy()) {
-        app.perform("cursor.set", std::exchange(first_cursor, std::nullopt).value());
+        app.perform(typed(action::set_cursor, std::exchange(first_cursor, std::nullopt).value()));
         frames_left = frames_after_event;
       }
       if (has_pending_input() || keys_.needs_frames()) frames_left = frames_after_event;
@@ -241,7 +241,7 @@ class Window {
     ImGui::NewFrame();
     app.frame(io.DisplaySize.x, io.DisplaySize.y, seconds);
     ImGui::Render();
-    ground_ = Look(app.model.theme).ground;
+    ground_ = Look(app.model.display.theme).ground;
     // It catches up with the keys unseen, but a key that is held must not freeze the screen.
     if (keys_.has_backlog() && glfwGetTime() - shown_at_ < 0.1) return;
     // Without a graphics card a frame is costly to draw, so one that is on the screen already is left out.

@@ -93,7 +93,7 @@ void time_slider(Robot& robot, const std::string& named) {
 /// Frames of the stage while it steps, and the time from a click on a holder to the frame with the new run.
 void time_stage(const std::string& name) {
   Robot robot(1920, 1080, 1, find_fonts());
-  robot.model().is_presenting = true;
+  robot.model().show_only_stage();
   robot.open(find_scenarios({name}, folder_of_this_program("")).files.at(0));
   Frames frames = time_frames(robot, 300, [&](int i) {
     if (i % 10 == 0) robot.app().perform(i == 150 ? "present.failure" : "present.next");
@@ -190,7 +190,7 @@ int main(int argc, char** argv) {
   std::cout << fmt::format("{:<44} median {:6.2f} ms, worst {:6.2f} ms\n", "seeking, with its frame", seeks[100],
                            seeks[199]);
   Watch causal;
-  model.shows_causes = true;
+  model.display.shows_causes = true;
   model.select(recording->fact_count() / 2);
   std::cout << fmt::format("{:<44} {:8.1f} ms\n", "causes and consequences of one event", causal.ms());
   Watch filtering;

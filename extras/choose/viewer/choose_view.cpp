@@ -70,7 +70,7 @@ void draw_tradeoff(Model& model, Ui& ui, const choose::FormAnswer& answer) {
   explain_item(ui, hovered + (has_timeline ? "\nClick for a timeline." : ""));
   if (has_timeline && ImGui::IsItemClicked()) {
     model.wishes.push_back({Wish::Action::open, link->second});
-    model.shows_choose = false;
+    model.screens.close_page<AdviceForm>();
   }
   ui.quiet(choose::tradeoff_legend);
 }
@@ -83,7 +83,7 @@ void draw_causes(Model& model, Ui& ui, const std::vector<choose::CauseExample>& 
     const RowLook look{.colour = has_timeline ? ui.look.past : ui.look.quiet};
     if (!row(ui, fmt::format("choose/cause/{}", i + 1), causes[i].text, look) || !has_timeline) continue;
     model.wishes.push_back({Wish::Action::open, causes[i].link});
-    model.shows_choose = false;
+    model.screens.close_page<AdviceForm>();
   }
 }
 
@@ -142,9 +142,14 @@ void ChooseView::take_report() {
   if (answer_ && answer_->problems.empty()) details_ = details_of(*answer_);
 }
 
+void ChooseView::open_choices(Model& model, const choose::Field& field) {
+  model.dialog = Dialog::field_menu;
+  menu_field_ = field.key;
+}
+
 void ChooseView::draw_menu(const Model& model, Ui& ui) {
   for (const choose::Field& field : choose::form_fields()) {
-    if (model.menu != "choices/" + field.key) continue;
+    if (!model.is_open(Dialog::field_menu) || menu_field_ != field.key) continue;
     PopupMenu menu(ui, ui.em(16));
     for (const std::string& choice : field.choices)
       if (menu.item("choose/choice/" + choice, choice)) form_.set(field.key, choice);
@@ -179,7 +184,7 @@ void ChooseView::draw_field(Model& model, Ui& ui, const choose::Field& field) {
                                  .label = "\u25BE",
                                  .spoken = "Choices for " + field.label,
                                  .width = ImGui::GetFrameHeight()}))
-    model.menu = "choices/" + field.key;
+    open_choices(model, field);
   for (const std::string& problem : problems) ui.words(with_field_labels(problem), Face::small, ui.look.danger_text);
   if (is_entered) ask();
 }

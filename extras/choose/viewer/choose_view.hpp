@@ -38,12 +38,14 @@ class ChooseView final : public AdvicePage {
   };
 
   void ask();
+  void open_choices(Model& model, const choose::Field& field);
   void take_report();
   void draw_field(Model& model, Ui& ui, const choose::Field& field);
   void draw_form(Model& model, Ui& ui);
   void draw_result(Model& model, Ui& ui);
 
   choose::Form form_;
+  std::string menu_field_;  // the key of the field whose choices were opened last
   choose::Form asked_;
   std::shared_ptr<const choose::FormAnswer> answer_;
   std::string details_;

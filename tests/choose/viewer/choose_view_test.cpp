@@ -61,7 +61,7 @@ TEST_CASE("the TTL form: a mistake, a dropped file, the answer, a timeline and t
 
   REQUIRE(viewer.click("choose/cause/1"));
   viewer.settle();
-  CHECK_FALSE(viewer.model().shows_choose);
+  CHECK_FALSE(viewer.model().screens.shows_advice());
   CHECK_THAT(viewer.model().recording->scenario.title, ContainsSubstring("The job outlasts the TTL"));
   viewer.save_png(artefact("choose-timeline.png"));
   CHECK_FALSE(viewer.model().recording->run.violations.empty());

@@ -76,7 +76,7 @@ int main() {
   ImGui_ImplOpenGL3_NewFrame();  // makes the font texture
   viewer.frames(2);
   const Image software = viewer.picture();
-  const Image hardware = draw_with_gl(Look(viewer.model().theme).ground);
+  const Image hardware = draw_with_gl(Look(viewer.model().display.theme).ground);
   write_png(software, LOCKSTEP_ARTEFACTS "/drawn-by-rasteriser.png");
   write_png(hardware, LOCKSTEP_ARTEFACTS "/drawn-by-opengl.png");
   const double share = difference(software, hardware, 48);

@@ -141,11 +141,9 @@ std::vector<WorkloadField> workload_fields(const Json& scenario) {
   return fields;
 }
 
-Edit with_workload(Json scenario, const std::string& change) {
+Edit with_workload(Json scenario, const std::string& field, const std::string& value) {
   if (clients_in(scenario).empty()) return refused_edit("this scenario has jobs, and no clients of its own");
-  if (change == "once" || change == "loop" || change == "arrivals") return with_kind(std::move(scenario), change);
-  const std::size_t equals = std::min(change.find('='), change.size());
-  const std::string field = change.substr(0, equals), value = change.substr(std::min(equals + 1, change.size()));
+  if (field == "once" || field == "loop" || field == "arrivals") return with_kind(std::move(scenario), field);
   if (field == "clients" || field == "rate") return with_size(std::move(scenario), field, value);
   if (field == "warm_up") {
     scenario["warm_up"] = value;
@@ -162,7 +160,7 @@ Edit with_workload(Json scenario, const std::string& change) {
       *time_of(client, kind) = time_of_text(value);
     }
   } else {
-    return refused_edit("expected once, loop, arrivals, or a value such as hold=5ms, found " + quote(change));
+    return refused_edit("expected once, loop, arrivals, or a value such as hold=5ms, found " + quote(field));
   }
   return checked_edit(std::move(scenario), field + ' ' + value);
 }

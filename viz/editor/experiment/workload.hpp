@@ -18,7 +18,7 @@ std::string workload_kind(const Json& scenario);
 /// Those that apply, with the first client's values.
 std::vector<WorkloadField> workload_fields(const Json& scenario);
 
-/// `change` is a kind, or "FIELD=VALUE". It applies to all clients.
-Edit with_workload(Json scenario, const std::string& change);
+/// `field` is that of a WorkloadField, or a kind, which has no value. It applies to all clients.
+Edit with_workload(Json scenario, const std::string& field, const std::string& value);
 
 }  // namespace lockstep::viz

@@ -1,25 +1,8 @@
-#include "viz/shell/actions.hpp"
+#include "viz/shell/action_list.hpp"
 
-#include <fmt/format.h>
-
-#include <algorithm>
 #include <utility>
 
-#include "sim/kernel/assert.hpp"
-#include "lab/input/units.hpp"
-
 namespace lockstep::viz {
-
-void ActionList::add(Action action) {
-  SIM_ASSERT(find(action.name) == nullptr, "two actions of one name");
-  actions_.push_back(std::move(action));
-}
-
-const Action* ActionList::find(std::string_view name) const {
-  const auto found =
-      std::find_if(actions_.begin(), actions_.end(), [name](const Action& action) { return action.name == name; });
-  return found == actions_.end() ? nullptr : &*found;
-}
 
 Chord chord_named(std::string_view text) {
   Chord chord;
@@ -71,28 +54,6 @@ Chord chord_named(std::string_view text) {
   for (const auto& [name, key] : names)
     if (name == text) chord.key = key;
   return chord;
-}
-
-std::optional<Duration> parse_time(const std::string& text) {
-  std::string tight;
-  for (const char c : text)
-    if (c != ' ') tight += c;
-  if (!tight.empty() && tight.size() < 18 &&
-      std::all_of(tight.begin(), tight.end(), [](char c) { return c >= '0' && c <= '9'; }))
-    return Duration(std::stoll(tight));
-  return parse_duration(tight).value;
-}
-
-std::string key_table(const ActionList& list) {
-  std::string out = "| action | key | mouse | name in scripts |\n| --- | --- | --- | --- |\n";
-  for (const Action& action : list.all()) {
-    std::string keys;
-    for (const std::string& key : action.keys) keys += fmt::format("{}`{}`", keys.empty() ? "" : ", ", key);
-    if (!keys.empty() && action.scope != KeyScope::anywhere) keys += action.scope == KeyScope::by_hand ? " (by hand)" : " (presenting)";
-    out += fmt::format("| {} | {} | {} | `{}{}{}` |\n", action.title, keys, action.gesture, action.name,
-                       action.argument_hint.empty() ? "" : " ", action.argument_hint);
-  }
-  return out;
 }
 
 }  // namespace lockstep::viz
