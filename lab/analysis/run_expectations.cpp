@@ -21,6 +21,7 @@ struct Continuation {
   CheckSet violated{};   ///< of the open checks
   Duration duration{0};  ///< that shows them
   Observations observed{};
+  Duration observed_by{0};  ///< the shortest run that had all of that
 };
 
 std::uint64_t planned_acquires(const std::vector<Step>& steps) {
@@ -54,6 +55,10 @@ Duration round_up(Duration length) {
                        : std::chrono::ceil<std::chrono::seconds>(length);
 }
 
+bool can_be_continued(const Scenario& scenario, const Run& run) {
+  return is_repeatable(scenario, run) && traced_length(scenario) == scenario.duration;
+}
+
 /// Work without end has violations in a long enough run, so there only those count that were under way at the end.
 Continuation continue_run(const Scenario& scenario, const Run& ended, const CheckSet& open) {
   constexpr std::uint64_t events_to_go_on = 50'000, events_max = 1'000'000;
@@ -73,7 +78,9 @@ Continuation continue_run(const Scenario& scenario, const Run& ended, const Chec
           std::min(round_up(std::max(length + waits, is_unfinished ? length * times : 0s)), limits::duration);
       const Run again = run(
           longer, {.seed = ended.seed, .events_max = 2 * ended.counters.events + events_max, .defers_digest = true});
+      const Observations earlier = found.observed;
       found.observed.merge(Observations(again));
+      if (found.observed != earlier) found.observed_by = longer.duration;
       for (const Violation& one : again.violations) {
         const auto check = static_cast<std::size_t>(one.check);
         if (!open[check] || found.violated[check] ||
@@ -169,13 +176,25 @@ void doubt_if_clients_gave_up(Expected& one, const Scenario& scenario, const Run
 
 }  // namespace
 
+Duration duration_that_decides(const Scenario& scenario, const Run& ended, const CheckSet& checks,
+                               const CheckSet& expected) {
+  if ((violated_checks(ended) & checks).any() || !can_be_continued(scenario, ended)) return 0s;
+  const Continuation continued = continue_run(scenario, ended, checks);
+  if (continued.violated.any()) return continued.duration;
+  const Verdict before = verdict_of(scenario, ended);
+  Verdict after = before;
+  learn_from(continued, expected, scenario, ended, after);
+  const auto has_same_status = [](const CheckVerdict& a, const CheckVerdict& b) { return a.status == b.status; };
+  return std::ranges::equal(before.checks, after.checks, has_same_status) ? 0s : continued.observed_by;
+}
+
 RunExpectations expectations_of(const Scenario& scenario, const Run& run, const Metrics& metrics, Verdict& verdict,
                                 std::uint64_t events_max) {
   RunExpectations judged{.expectations = judge(scenario, run, metrics)};
   CheckSet open;
   for (const Expected& one : judged.expectations)
     if (one.kind != Expected::Kind::number && one.held() != one.expects_violation) open |= one.checks;
-  const bool can_continue = open.any() && is_repeatable(scenario, run) && traced_length(scenario) == scenario.duration;
+  const bool can_continue = open.any() && can_be_continued(scenario, run);
   const Continuation continued = can_continue ? continue_run(scenario, run, open) : Continuation();
   if (can_continue) learn_from(continued, open, scenario, run, verdict);
   judged.caveats = caveats_of(scenario, run, verdict, events_max);

@@ -1,11 +1,13 @@
 // All commands, formats and the library give a generated file one verdict, and a file that passes can fail.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <catch2/catch_test_macros.hpp>
 #include <filesystem>
 #include <fstream>
 #include <lockstep/lockstep.hpp>
+#include <regex>
 #include <sstream>
 
 #include "cli/common/command_line.hpp"
@@ -56,17 +58,55 @@ class VerdictFolder {
       CHECK(status_of({command, file, "--quiet"}) == status);
       CHECK(out_.empty() == (status == 0));
       CHECK(status_of({command, path_ / "files", "--junit", junit}) == status);
-      std::ostringstream xml;
-      xml << std::ifstream(junit).rdbuf();
-      const auto has = [&xml](const char* tag) { return xml.str().find(tag) != std::string::npos; };
-      CHECK((has("<failure") ? 1 : has("<error") ? 2 : 0) == status);
+      CHECK(status_in_junit() == status);
     }
     return verdict;
   }
 
+  /// `grade` and `check` judge the file as the answer to an exercise whose goal is its expectation. They also require
+  /// that the clients do their work, so they may refuse a run that has held. They never accept one that has failed.
+  int grade_of(Json values, const RunResult& own) {
+    const std::string file = path_ / "exercise.json";
+    values["goal"] = values.at("expect");
+    values["exercise"] = "Keep it so.";
+    values["answer"] = "/seed=" + values.at("seed").dump();
+    std::ofstream(file) << values;
+    const int status = status_of({"grade", file, file, "--junit", path_ / "report.xml"});
+    INFO(out_);
+    CHECK(status_in_junit() == status);
+    if (status == 0) CHECK(own.verdict != TestResult::failed);
+    CHECK(status_of({"check", file}) == status);
+    return status;
+  }
+
+  /// `explore` judges the file's own run and others. So it fails if that run has, and otherwise only with a
+  /// counterexample that `run` fails too.
+  int search_of(const Json& values, const RunResult& own) {
+    const std::string file = path_ / "searched.json", check = values.at("expect").at("never").at(0);
+    const std::filesystem::path found = path_ / "found";
+    std::filesystem::remove_all(found);
+    std::ofstream(file) << values;
+    const int status = status_of({"explore", file, "--check", check, "--max-faults", "0", "--timing", "fixed",
+                                  "--first", "--out", found, "--junit", path_ / "report.xml"});
+    INFO(out_);
+    CHECK(status_in_junit() == status);
+    CHECK((out_.find("Not tested:") != std::string::npos) == (status == 2));
+    if (own.verdict == TestResult::failed) CHECK(status == 1);
+    if (own.verdict == TestResult::held) CHECK(status != 2);
+    if (status == 1) CHECK(status_of({"run", found, "--with", "/expect=" + values.at("expect").dump()}) == 1);
+    return status;
+  }
+
  private:
+  int status_in_junit() const {
+    std::ostringstream xml;
+    xml << std::ifstream(path_ / "report.xml").rdbuf();
+    const auto has = [&xml](const char* tag) { return xml.str().find(tag) != std::string::npos; };
+    return has("<failure") ? 1 : has("<error") ? 2 : 0;
+  }
+
   int status_of(std::vector<std::string> words) {
-    words.insert(words.end(), {"--jobs", "1"});
+    if (words.front() != "check") words.insert(words.end(), {"--jobs", "1"});
     std::ostringstream out, err;
     const Console console{.out = out, .err = err};
     const int status = run_command_line(words, {.console = console, .program_folder = "", .commands = all_commands()});
@@ -136,10 +176,42 @@ void check_generated_verdicts(std::uint64_t count) {
   CHECK(when_broken[failed] > 3 * verdicts[held] / 4);
 }
 
+/// Of the first so many files, and of these others.
+void check_searches_and_grades(std::uint64_t count, std::vector<std::uint64_t> seeds = {}) {
+  for (std::uint64_t seed = 1; seed <= count; ++seed) seeds.push_back(seed);
+  VerdictFolder folder;
+  // By the verdict of `run` or its reason for giving none, and by their status.
+  std::map<std::string, std::array<std::uint64_t, 3>> grades, searches;
+  for (const std::uint64_t seed : seeds) {
+    Json file = generated_test(seed);
+    if (!file.contains("expect")) file["expect"] = file["experiment"]["expect"];
+    file.erase("experiment");  // these commands do not run it
+    INFO(file.dump());
+    const RunResult own = Simulation::parse(file.dump()).run();
+    INFO(own.report);
+    std::smatch reason;
+    std::regex_search(own.report, reason, std::regex(R"re("caveats":\s+\["(\w+))re"));
+    const std::string verdict =
+        own.verdict == TestResult::not_tested ? reason.str(1) : std::string(name_of(own.verdict));
+    ++grades[verdict].at(static_cast<std::size_t>(folder.grade_of(file, own)));
+    ++searches[verdict].at(static_cast<std::size_t>(folder.search_of(file, own)));
+  }
+  for (const auto& [verdict, statuses] : grades)
+    fmt::print("run: {}. Status 0, 1, 2 of grade and check: {}; of explore: {}\n", verdict, fmt::join(statuses, ", "),
+               fmt::join(searches[verdict], ", "));
+  CHECK(std::min({grades["held"][0], grades["failed"][1], searches["held"][0]}) > 0);
+}
+
 TEST_CASE("generated files have one verdict, and their passes can fail") {
   check_generated_verdicts(quick::or_full<std::uint64_t>(40, 200));
 }
 TEST_CASE("2000 generated files have one verdict", "[exhaustive]") { check_generated_verdicts(2000); }
+
+TEST_CASE("searches and grades agree with run on generated files") {
+  // In these two, only the continued run exercises the check, or violates it.
+  check_searches_and_grades(quick::or_full<std::uint64_t>(6, 60), {553, 877});
+}
+TEST_CASE("searches and grades agree with run on 2000 files", "[exhaustive]") { check_searches_and_grades(2000); }
 
 }  // namespace
 }  // namespace lockstep

@@ -64,6 +64,9 @@ verdict 2 too-soon.json --with /duration=50s
 verdict 1 too-soon.json --with "/duration=$(sed 's/.*Use a duration of \([^.]*\)\..*/\1/' words)"
 verdict 0 too-soon.json --with '/expect={"sometimes": ["lost_update"]}'
 verdict 0 too-soon.json --with /algorithm/ttl=5min --with "/expect/numbers=null"
+pair far-too-soon 30s 500s "$never"
+verdict 1 far-too-soon.json
+status 1 "$lockstep" explore far-too-soon.json --check lost_update --max-faults 0 --timing fixed
 pair stuck 10s 2s '"faults": [{"at": "500ms", "crash": "alice"}], "expect": {"never": ["stuck_lock"]}'
 verdict 0 stuck.json
 verdict 1 stuck.json --with /algorithm=setnx
@@ -166,6 +169,14 @@ pair share 1s 100ms '"faults": [{"at": "50ms", "pause": "alice", "for": "5s", "p
 status 0 "$lockstep" sweep share.json --out share.csv
 step grep -E 'Two holders: 98\.[1-9] % of runs' out
 step grep -E ',raft_safety,0,0,,,,.*,false,' share.csv
+
+# A metric has one value in the files, which is the table's, and not also a mean over the runs.
+pair pooled 30s 1s '"faults": [{"at": "200ms", "crash": "alice", "probability": 0.1}],
+  "experiment": {"runs": 200, "checks": [], "metrics": ["acquire_latency.p99"]}'
+status 0 "$lockstep" sweep pooled.json --out pooled.csv --out pooled.jsonl
+says out '29.1 s'
+says pooled.jsonl '"pooled":{"value":29'
+if grep -E ',mean,|"mean":[{]' pooled.csv pooled.jsonl; then fail "a second value"; fi
 
 # In some runs the pause outlasts the run, and the update is lost only after it.
 late='"faults": [{"at": "200ms", "pause": "alice", "for": {"exponential": "40s"}}]'

@@ -3,6 +3,7 @@
 
 #include "algorithms/registry.hpp"
 #include "lab/analysis/programs.hpp"
+#include "lab/analysis/run_expectations.hpp"
 #include "lab/scenario/format/step_search.hpp"
 #include "lab/search/explore/judging.hpp"
 
@@ -55,6 +56,15 @@ Duration horizon_of(const Scenario& scenario, const Options& options, const anal
   return longer.duration;
 }
 
+/// `run` continues a run to decide its checks. A search that ended sooner could pass a scenario whose own run fails.
+Duration duration_of_own_verdict(const Scenario& scenario, const Options& options) {
+  CheckSet expected = options.checks;
+  if (options.checks.none())
+    for (const Check check : scenario.expect.never) expected.set(static_cast<std::size_t>(check));
+  const CheckSet searched = options.checks.any() ? options.checks : ~analysis::checks_named("starvation");
+  return analysis::duration_that_decides(scenario, run(scenario), searched, expected);
+}
+
 }  // namespace
 
 std::vector<analysis::Program> programs_of(const Scenario& scenario, const Options& options) {
@@ -62,6 +72,7 @@ std::vector<analysis::Program> programs_of(const Scenario& scenario, const Optio
       options.compares || options.has_suite ? analysis::contract_of(scenario) : analysis::Contract();
   Scenario own = scenario;
   own.duration = horizon_of(scenario, options, contract);
+  if (!options.horizon) own.duration = std::max(own.duration, duration_of_own_verdict(own, options));
   own.expect = {};
   own.source = own.lesson = own.exercise = own.answer = "";
   std::vector<analysis::Program> programs = {{"", std::move(own), contract}};
