@@ -97,6 +97,7 @@ lockstep_script_test(installed_program)
 lockstep_script_test(library LONG)
 lockstep_script_test(fetch_content EXHAUSTIVE)
 lockstep_script_test(windows EXHAUSTIVE)
+lockstep_script_test(windows_replace EXHAUSTIVE)
 lockstep_script_test(quick_build EXHAUSTIVE EXTRAS)
 set_tests_properties("program: fetch_content" "program: windows" "program: quick_build" PROPERTIES TIMEOUT 3600)  # they compile
 lockstep_script_test(package EXHAUSTIVE EXTRAS)

@@ -56,4 +56,23 @@ TEST_CASE("a search says that its budget ended it, also if only random schedules
   }
 }
 
+TEST_CASE("a search that is stopped among the single faults is no pass", "[explore]") {
+  const Scenario scenario = read_scenario_file(LOCKSTEP_SOURCE_DIR "/docs/examples/two-workers.json").scenario.value();
+  Options options = with_menu("crash");
+  options.timing = fixed_timing;
+  options.random_runs = 0;
+  options.jobs = 1;
+  int stopped_halfway = 0;
+  for (int patience = 1; stopped_halfway == 0 && patience < 100'000; patience *= 2) {
+    int asked = 0;
+    options.should_stop = [&] { return ++asked > patience; };
+    const Result result = search(scenario, options);
+    if (result.is_complete(1) || result.coverage.front().runs == 0) continue;
+    ++stopped_halfway;
+    REQUIRE(result.violations() == 0);
+    CHECK_FALSE(verdict_of(scenario, options, result).passed());
+  }
+  CHECK(stopped_halfway == 1);
+}
+
 }  // namespace lockstep::explore
