@@ -127,7 +127,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
   const std::string file = !names_file ? options.out
                                        : scenario->name + (options.real.empty() ? "" : "-real") +
                                              (options.occasion.empty() ? "" : "-" + options.occasion) + ".svg";
-  const bool is_real_run = !options.real.empty() || (stored && !stored->run->test_failure);
+  const bool is_real_run = !options.real.empty() || (stored && stored->run->trace.scenario_role() == ScenarioRole::guides);
   const FileKind kind = is_real_run && wanted.format == ExportFormat::jsonl ? FileKind::real_run : kind_of(wanted.format);
   note_input(options.real);
   if (const auto problem = check_outputs({{names_file ? "the picture" : "--out", file, kind}})) return refuse(console, "export", *problem);

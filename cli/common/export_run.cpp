@@ -17,7 +17,7 @@ namespace {
 
 std::string svg_of(const picture::Recording& recording, picture::Occasion occasion) {
   picture::StillOptions options{.occasion = occasion};
-  if (recording.run.test_failure && occasion == picture::Occasion::page) {
+  if (recording.trace().observed().program_steps() && occasion == picture::Occasion::page) {
     const picture::Narration narration = narrate(told(recording), {.sentences = 60});
     if (narration.left_out > 0) options.steps = {fmt::format("{} earlier steps are omitted.", narration.left_out)};
     for (const picture::Sentence& step : narration.sentences) options.steps.push_back(step.text);
@@ -29,22 +29,23 @@ std::string svg_of(const picture::Recording& recording, picture::Occasion occasi
 
 std::string export_run(const Scenario& scenario, const Run& run, ExportFormat format, picture::Occasion occasion) {
   const std::string& title = scenario.title.empty() ? scenario.name : scenario.title;
+  const ScenarioRole role = run.trace.scenario_role();
   const ExportInput input{
       .trace = run.trace,
       .history = run.history,
       .violations = run.violations,
-      .title = run.is_real && !run.test_failure ? "Real run: " + title : title,
+      .title = role == ScenarioRole::guides ? "Real run: " + title : title,
       .question = scenario.question,
-      .subtitle = run.test_failure ? "an application test" : run.is_real ? scenario.name + ", with a real library and real servers"
-                              : fmt::format("{}, seed {}, algorithm {}", scenario.name, run.seed, scenario.algorithm.name),
+      .subtitle = role == ScenarioRole::none     ? "an application test"
+                  : role == ScenarioRole::guides ? scenario.name + ", with a real library and real servers"
+                                                 : fmt::format("{}, seed {}, algorithm {}", scenario.name, run.seed, scenario.algorithm.name),
       .conclusion = analysis::verdict_with_breach(scenario, run).conclusion,
-      .cause = format == ExportFormat::text && !run.is_real ? summarise_with_cause(scenario, run).cause : "",
-      .is_real = run.is_real};
+      .cause = format == ExportFormat::text && run.trace.observed().everything() ? summarise_with_cause(scenario, run).cause : ""};
   switch (format) {
     case ExportFormat::text:
       return export_text(input);
     case ExportFormat::jsonl:
-      return run.is_real && !run.test_failure ? real::run_file_text(input, scenario, run) : export_jsonl(input);
+      return role == ScenarioRole::guides ? real::run_file_text(input, scenario, run) : export_jsonl(input);
     case ExportFormat::perfetto:
       return export_perfetto(input);
     case ExportFormat::mermaid:

@@ -15,6 +15,7 @@
 #include "extras/confirm/real_verdict.hpp"
 #include "extras/confirm/stand_ins.hpp"
 #include "extras/confirm/worker_lock.hpp"
+#include "lab/real_run/real_properties.hpp"
 #include "lab/scenario/build.hpp"
 #include "sim/trace/wire_operations.hpp"
 
@@ -299,8 +300,8 @@ class Enactment final : private Recorder::Watcher {
     run = {.seed = scenario_.seed,
            .trace = world().trace(),
            .bounds = scenario_.bounds,
-           .fault_begins = built_.fault_begins(),
-           .is_real = true};
+           .fault_begins = built_.fault_begins()};
+    run.trace.set_properties(real::real_run_properties);
     run.trace.append({.at = now(), .kind = FactKind::ended});
     check_real_run(run, plan_.scenario, plan_.simulated, result_.unobserved);
   }

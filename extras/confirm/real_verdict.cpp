@@ -74,7 +74,8 @@ bool is_observable(analysis::Obligation obligation) {
 std::optional<analysis::Breach> observable_breach(analysis::Contract contract, const Scenario& scenario,
                                                   const Run& run) {
   if (contract.key != analysis::Contract::Key::on_each_node) return std::nullopt;
-  if (run.is_real) contract.key_name = contract.lock_name;
+  // Where only the keys of locks are watched, their events have the names of the locks.
+  if (!run.trace.observed().server_state) contract.key_name = contract.lock_name;
   analysis::ObligationSet waived;
   for (std::size_t i = 0; i < waived.size(); ++i) waived[i] = !is_observable(static_cast<analysis::Obligation>(i));
   return analysis::first_breach(contract, scenario, run, waived);

@@ -252,7 +252,7 @@ class CaveatFinder {
 }  // namespace
 
 bool is_repeatable(const Scenario& scenario, const Run& run) {
-  return !run.is_real && run.choices.empty() && run.counters.events > 0 &&
+  return run.trace.is_repeatable() && run.choices.empty() && run.counters.events > 0 &&
          run.fault_begins.size() == scenario.faults.size();
 }
 
@@ -310,7 +310,7 @@ std::vector<Caveat> caveats_of_setup(const Scenario& scenario, const Expectation
 
 std::vector<Caveat> caveats_of(const Scenario& scenario, const Run& run, const Verdict& verdict,
                                std::uint64_t events_max) {
-  if (run.test_failure) return {};
+  if (run.trace.scenario_role() == ScenarioRole::none) return {};
   const bool repeats = is_repeatable(scenario, run);
   std::vector<Caveat> all;
   if (const auto outage = repeats ? final_outage(scenario, run, events_max) : std::nullopt)

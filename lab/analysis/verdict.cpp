@@ -169,20 +169,20 @@ Verdict verdict_of(const Scenario& scenario, const Basis& basis) {
 }
 
 Verdict verdict_of(const Scenario& scenario, const Run& run) {
-  if (const auto& failure = run.test_failure)
+  if (const auto& failure = run.reported_failure)
     return {.result = TestResult::failed, .conclusion = failure->headline, .brief_conclusion = failure->headline};
   const Observations observed(run);
   CheckSet violated = violated_checks(run);
   if (run.late_overlaps() > 0) violated.set(static_cast<std::size_t>(Check::mutual_exclusion));
   Verdict verdict =
       verdict_of(scenario, Basis{.violated = violated, .observed = observed, .has_failure = violated.any()});
-  if (run.is_real) exclude_unobserved(run, observed, verdict);
+  if (!run.trace.observed().everything()) exclude_unobserved(run, observed, verdict);
   verdict.caveats.clear();
   for (Caveat& caveat : unfinished_in(scenario, run, observed)) verdict.caveats.push_back(std::move(caveat.text));
 
-  // With the history, it names the cause of a stuck lock, for which a real run has too few facts.
-  const std::string stuck_title(run.is_real ? title_of(Check::stuck_lock)
-                                            : stuck_lock_title(run.trace, run.history, run.violations));
+  // With the history, it names the cause of a stuck lock, which needs all events.
+  const std::string stuck_title(run.trace.observed().everything() ? stuck_lock_title(run.trace, run.history, run.violations)
+                                                                  : title_of(Check::stuck_lock));
   Conclusion conclusion = conclusion_of(run.trace, run.violations, stuck_title, verdict.caveats);
   verdict.conclusion = std::move(conclusion.formal);
   verdict.brief_conclusion = std::move(conclusion.brief);

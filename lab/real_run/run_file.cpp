@@ -14,6 +14,7 @@
 #include "lab/input/file_reading.hpp"
 #include "lab/input/plain_text.hpp"
 #include "lab/real_run/fact_rules.hpp"
+#include "lab/real_run/real_properties.hpp"
 #include "lab/real_run/stored_run.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/write.hpp"
@@ -296,7 +297,7 @@ class RunFileReader {
     run_.history = History(trace);
     run_.seed = scenario_.seed;
     run_.bounds = scenario_.bounds;
-    run_.is_real = true;
+    run_.trace.set_properties(real_run_properties);
   }
 
   Scenario& scenario_;

@@ -14,6 +14,10 @@
 namespace lockstep::real {
 namespace {
 
+/// A test runs in virtual time, and its report has each request and the keys that look like locks.
+constexpr TraceProperties application_test_properties{
+    .observed = {.clients = ClientEvents::program_steps, .server_state = false}, .scenario = ScenarioRole::none};
+
 class StepText final : public Payload {
  public:
   StepText(std::string text, std::string source) : text_(std::move(text)), source_(std::move(source)) {}
@@ -33,9 +37,9 @@ class TestRunReader {
     stored.scenario.file = path;
     stored.scenario.name = stem_of(path);
     stored.scenario.title = text("/test");
-    run_.is_real = true;
-    run_.test_failure = {text("/run/headline"), {}, text("/run/traceback", false)};
-    for (const std::string& at : elements("/run/schedule")) run_.test_failure->schedule.push_back(text(at));
+    run_.trace.set_properties(application_test_properties);
+    run_.reported_failure = {text("/run/headline"), {}, text("/run/traceback", false)};
+    for (const std::string& at : elements("/run/schedule")) run_.reported_failure->schedule.push_back(text(at));
     for (const auto& [list, role] : {std::pair("/run/processes", Role::client), {"/run/servers", Role::node}})
       for (const std::string& at : elements(list)) declare(text(at), role);
     for (const std::string& at : elements("/run/steps")) read_step(at);

@@ -182,7 +182,7 @@ void add_cause(Summary& summary, const Scenario& scenario, const Run& run) {
   // A contract takes further runs, which a child process with its output and side effects gets only for a reason.
   const bool is_suspected = !run.violations.empty() || scenario.is_counterexample;
   const bool shows_only_breach = is_suspected && run.violations.empty();
-  if (run.is_real || !(find_algorithm(scenario.algorithm.name)->terms_are_declared || shows_only_breach) ||
+  if (!run.trace.observed().everything() || !(find_algorithm(scenario.algorithm.name)->terms_are_declared || shows_only_breach) ||
       (scenario.algorithm.name == command_algorithm && !is_suspected))
     return;
   if (const auto breach = add_broken_obligation(summary, scenario, run))

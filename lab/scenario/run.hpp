@@ -83,8 +83,8 @@ struct ServerLoad {
   Duration waited{0};               ///< time that requests spent in the queue, added up
 };
 
-/// Why an application test failed, in the words of its report.
-struct TestFailure {
+/// A failure that the producer of a trace found itself, such as an assertion of an application test, in its own words.
+struct ReportedFailure {
   std::string headline;
   std::vector<std::string> schedule;
   std::string traceback;
@@ -101,8 +101,7 @@ struct Run {
   std::vector<Choice> choices;  ///< with an oracle: the answers that were not the usual ones
   Bounds bounds{};              ///< by which it was checked
   std::vector<TrueTime> fault_begins{};  ///< when each of the scenario's faults first fired; TrueTime::max(): never
-  bool is_real = false;  ///< of `lockstep confirm`: the lock and its servers were real processes
-  std::optional<TestFailure> test_failure{};  ///< of an application test, which counts as real: its code is
+  std::optional<ReportedFailure> reported_failure{};  ///< it is the verdict, in place of the checks; the trace ends with it
   std::vector<TrueTime> queued_arrivals{};    ///< when those came that no client had taken at the end
   /// Of the whole run, only if it went on beyond its trace. All else is about the traced part.
   std::shared_ptr<const cost::Costs> costs{};

@@ -16,6 +16,7 @@
 #include "sim/trace/fact.hpp"
 #include "sim/trace/lua_mark.hpp"
 #include "sim/trace/payload.hpp"
+#include "sim/trace/properties.hpp"
 #include "sim/trace/terms.hpp"
 
 namespace lockstep {
@@ -79,6 +80,14 @@ class Trace {
       digest_.add(fact);
     }
   }
+
+  /// For a producer that is not the simulator.
+  void set_properties(const TraceProperties& properties) { properties_ = properties; }
+  Duration precision() const { return properties_.precision; }
+  bool has_exact_times() const { return precision() == Duration(0); }
+  const ObservedEvents& observed() const { return properties_.observed; }
+  ScenarioRole scenario_role() const { return properties_.scenario; }
+  bool is_repeatable() const { return scenario_role() == ScenarioRole::determines; }
 
   PayloadId add_payload(std::shared_ptr<const Payload> payload);
   /// Needs: an id from add_payload(), of a payload of that type.
@@ -159,6 +168,7 @@ class Trace {
   std::vector<LuaMark> lua_marks_;
   std::vector<bool> by_clients_;
   Terms terms_;
+  TraceProperties properties_;
 };
 
 /// The digest as 16 hexadecimal digits.

@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "lab/real_run/real_properties.hpp"
 #include "lab/scenario/run.hpp"
 #include "sim/trace/wire_operations.hpp"
 
@@ -12,7 +13,8 @@ namespace lockstep::testing {
 /// `has_keys`: as on Redis. `tells_validity`: the library says until when a lease is valid.
 inline Run real_looking(const Run& simulated, bool has_keys, bool tells_validity = true) {
   const Trace& from = simulated.trace;
-  Run real{.seed = simulated.seed, .bounds = simulated.bounds, .fault_begins = simulated.fault_begins, .is_real = true};
+  Run real{.seed = simulated.seed, .bounds = simulated.bounds, .fault_begins = simulated.fault_begins};
+  real.trace.set_properties(real::real_run_properties);
   for (const ProcessInfo& process : from.processes()) real.trace.declare_process(process.name, process.role);
   for (std::uint32_t id = 1; id <= from.resource_count(); ++id)
     real.trace.declare_resource(std::string(from.name_of(Resource(id))));

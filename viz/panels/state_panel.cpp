@@ -34,8 +34,8 @@ class StatePanel final : public Panel {
     if (!seen->next.empty()) ui.quiet("next, " + seen->next);
     ui.mark("state/next");
     service_.draw(model, ui);
-    if (!model.recording->run.test_failure) draw_clients(model, *seen, ui);  // a test does not see what they believe
-    draw_keys(trace, *seen, model.is_read_only(), ui);
+    if (!trace.observed().program_steps()) draw_clients(model, *seen, ui);
+    draw_keys(trace, *seen, ui);
     draw_registers(trace, *seen, ui);
     draw_flights(trace, *seen, ui);
     for (const std::string& down : seen->servers_down) ui.words("\u2717 " + down, Face::small, ui.look.fault);
@@ -83,9 +83,9 @@ class StatePanel final : public Panel {
     ImGui::PopStyleColor();
   }
 
-  static void draw_keys(const Trace& trace, const Inspection& seen, bool is_real, Ui& ui) {
+  static void draw_keys(const Trace& trace, const Inspection& seen, Ui& ui) {
     ui.heading("Keys");
-    if (seen.keys.empty()) return ui.quiet(is_real ? "No key of a lock is known at this time." : "No running node has any keys.");
+    if (seen.keys.empty()) return ui.quiet(trace.observed().server_state ? "No running node has any keys." : "No key of a lock is known at this time.");
     if (!ImGui::BeginTable("keys", 6, ImGuiTableFlags_SizingStretchSame)) return;
     // Parts of the panel's width, not of what the cells hold: that changes with every event.
     for (const float part : {0.8F, 0.9F, 1.7F, 0.9F, 0.9F, 0.9F})

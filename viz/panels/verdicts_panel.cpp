@@ -31,12 +31,12 @@ class VerdictsPanel final : public Panel {
     }
     if (verdict.passed()) ui.words(verdict.conclusion, Face::strong, model.recording->is_clean() ? ui.look.good : ui.look.ink);
     for (const std::string& warning : model.recording->warnings()) ui.words(warning, Face::small, ui.look.ink);
-    if (run.test_failure) ui.words(verdict.conclusion + '\n' + run.test_failure->traceback, Face::small, ui.look.danger_text);
+    if (run.reported_failure) ui.words(verdict.conclusion + '\n' + run.reported_failure->traceback, Face::small, ui.look.danger_text);
     for (std::size_t i = 0; i < std::min(run.violations.size(), shown_max); ++i) draw_one(model, i, ui);
     if (run.violations.size() > shown_max) ui.quiet(fmt::format("and {} more", run.violations.size() - shown_max));
     if (const std::string idle = verdict.not_exercised_text(); !idle.empty()) ui.quiet("Not exercised: " + idle + ".");
     if (button(ui, "verdicts/copy", "Copy")) ui.ask("text.copy", "verdict");
-    if (run.is_real) return;
+    if (!run.trace.is_repeatable()) return;
     ui.heading("This run");
     ui.quiet(fmt::format("seed {}, digest {}", run.seed, to_hex(run.trace.digest())));
     ui.quiet(fmt::format("{} trace events, {} messages, {} s", run.trace.facts().size(), run.counters.messages,

@@ -17,9 +17,9 @@ std::string verdict_as_text(const Recording& run) {
     text += run.run.violations[one.first].text + words_of(one) + '\n';
   if (const std::string idle = run.verdict.not_exercised_text(); !idle.empty())
     text += "Not exercised: " + idle + ".\n";
-  if (!run.run.test_failure) return text;
-  for (const std::string& sentence : run.run.test_failure->schedule) text += sentence + '\n';
-  return text + run.run.test_failure->traceback;
+  if (!run.run.reported_failure) return text;
+  for (const std::string& sentence : run.run.reported_failure->schedule) text += sentence + '\n';
+  return text + run.run.reported_failure->traceback;
 }
 
 std::string narration_as_text(const Recording& run) {

@@ -296,7 +296,7 @@ struct Model {
   bool has_dialog() const { return palette_is_open || help_is_open || shows_recent_work || !menu.empty(); }
   bool shows_start() const { return is_presenting && openings == start_opening; }
   /// The run was read from a file, so nothing can be changed in it.
-  bool is_read_only() const { return has_run() && whole_run()->run.is_real; }
+  bool is_read_only() const { return has_run() && !whole_run()->trace().is_repeatable(); }
   /// Otherwise Save writes a copy and nothing asks: a browser only downloads, and a script cannot answer.
   bool edits_in_place() const;
   bool has_recent_work() const { return !earlier_drafts.empty() || !recent_files.empty(); }

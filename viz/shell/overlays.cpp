@@ -42,7 +42,8 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
                                                      : title_of(model);
   const std::string side =
       model.hides_end() ? std::string(title_of_lock(scenario.algorithm))
-      : run.is_real ? run.test_failure ? "application test" : "real library and servers"
+      : run.trace.scenario_role() == ScenarioRole::none   ? "application test"
+      : run.trace.scenario_role() == ScenarioRole::guides ? "real library and servers"
       : is_cut_short(*model.recording)
           ? fmt::format("truncated at {} s of {} s: too many events",
                         exports::seconds(model.trace().end().ns(), 3), exports::seconds(scenario.duration.count(), 1))
@@ -94,10 +95,10 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
     ImGui::Dummy({std::max(1.0F, wide), ui.em(2.6F)});
     return explain_item(ui, model.recording->conclusion + warnings);
   }
-  if (run.test_failure) {
+  if (run.reported_failure) {
     std::string schedule;
-    for (const std::string& sentence : run.test_failure->schedule) schedule += sentence + ' ';
-    text(Face::text, left, y, cut_to(ui.metrics, Face::text, run.test_failure->headline, wide), ui.look.danger_text);
+    for (const std::string& sentence : run.reported_failure->schedule) schedule += sentence + ' ';
+    text(Face::text, left, y, cut_to(ui.metrics, Face::text, run.reported_failure->headline, wide), ui.look.danger_text);
     return text(Face::text, left, y + ui.em(1.35F), cut_to(ui.metrics, Face::text, schedule, wide), ui.look.ink);
   }
   const Violation& told = run.violations[*model.recording->headline];

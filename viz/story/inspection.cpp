@@ -107,7 +107,7 @@ class Inspector {
         } else if (process.claims.back().is_lost) {
           text += ", but has been told that it is lost";
         } else if (!row.validity_left) {
-          text += told_.is_real ? ", no known expiry" : ", no expiry";
+          text += told_.trace.observed().leases() ? ", no expiry" : ", no known expiry";
         } else if (row.is_overdue) {
           text += fmt::format(", lease expired {} ago on its {} clock", short_length(-*row.validity_left),
                               exports::name_of(row.clock));

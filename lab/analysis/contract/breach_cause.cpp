@@ -27,7 +27,7 @@ std::optional<Cause> cause_by_breach(Cause cause, const Breach& breach, const Ru
 }
 
 std::optional<Breach> breach_of_script(const Scenario& scenario, const Run& run) {
-  if (run.is_real || lua_source_of(scenario.algorithm) == nullptr) return std::nullopt;
+  if (!run.trace.observed().everything() || lua_source_of(scenario.algorithm) == nullptr) return std::nullopt;
   return first_breach(contract_of(scenario), scenario, run);
 }
 
@@ -41,7 +41,7 @@ Verdict verdict_with_breach(const Scenario& scenario, const Run& run) {
   // An exercise is graded by its own obligations.
   const bool is_judged =
       scenario.is_counterexample || (lua_source_of(scenario.algorithm) != nullptr && scenario.exercise.empty());
-  if (!verdict.passed() || run.is_real || !is_judged) return verdict;
+  if (!verdict.passed() || !run.trace.observed().everything() || !is_judged) return verdict;
   if (const std::optional<Breach> breach = first_breach(contract_of(scenario), scenario, run)) {
     verdict.caveats.push_back(fmt::format("The lock breaks the obligation {}", name_of(breach->obligation)));
     verdict.conclusion =

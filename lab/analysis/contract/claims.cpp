@@ -379,7 +379,7 @@ void LockJudge::on_key(const Fact& fact, std::size_t request) {
 }
 
 void LockJudge::judge_own_deletion(const LockKey& key, std::size_t request) {
-  if (hearing_.run.is_real) return;  // a server's events and a client's may have changed places
+  if (!hearing_.run.trace.has_exact_times()) return;  // a server's events and a client's may have changed places
   for (const Call& call : calls_) {
     if (call.client != key.owner || !is_valid(call) || key.created_by > call.claimed) continue;
     const PooledVector<const LockKey*> keys = keys_.of_client(call.client, call.began);

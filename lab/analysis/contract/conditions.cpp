@@ -45,7 +45,7 @@ bool tells_of_outage(const Fact& reply, const Trace& trace) {
 Conditions::Conditions(const Contract& contract, const Scenario& scenario, const Run& run)
     : contract_(contract),
       trace_(run.trace),
-      is_on_simulated_redis_(contract.is_on_redis && !run.is_real),
+      is_on_simulated_redis_(contract.is_on_redis && run.trace.observed().server_state),
       usual_delay_(delay_of_links({}, scenario.network)),
       clocks_(2 * (trace_.processes().size() + 1)),
       earlier_wall_clocks_(trace_.processes().size() + 1),

@@ -90,7 +90,7 @@ bool LockJudge::may_have_wrong_count(TrueTime then) const {
 bool LockJudge::excuses_by_lost_data(TrueTime began) {
   const auto has_inconsistent_servers = [this] {
     if (hearing_.scenario.nodes.size() <= contract_.voters) return false;
-    return hearing_.run.is_real ||
+    return !hearing_.run.trace.observed().server_state ||
            (contract_.is_on_redis ? !hearing_.servers().has_one_master() : hearing_.servers().has_diverged());
   };
   return conditions_.has_lost_data() &&
@@ -152,7 +152,7 @@ void LockJudge::end_excuses() {
   if (!calls_.empty() || hearing_.reaches(conditions_.calm_since(), hearing_.now) || conditions_.has_fault_in_force())
     return;
   busy_since_ = hearing_.now;
-  if (may_have_wrong_count(hearing_.now) && !hearing_.run.is_real &&
+  if (may_have_wrong_count(hearing_.now) && hearing_.run.trace.observed().server_state &&
       !hearing_.servers().has_key(conditions_, hearing_.now))
     found_empty_at_ = hearing_.now;
   std::erase_if(with_late_requests_, [this](ProcessId client) {

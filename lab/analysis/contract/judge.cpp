@@ -82,8 +82,8 @@ class RunJudge {
   }
 
   void take(const Fact& fact) {
-    // A real run does not show where a command ends.
-    if (hearing_.run.is_real && fact.at - written_at_ > 50ms) judge_expiry();
+    // Without requests, only time shows that the command of a write has ended.
+    if (!trace_.observed().requests && fact.at - written_at_ > trace_.precision()) judge_expiry();
     Conditions& conditions = hearing_.conditions;
     if (conditions.is_changed_by(fact) || fact.kind == FactKind::ended) {
       for (const auto& entry : locks_) judge_of(entry.first).let_time_pass();

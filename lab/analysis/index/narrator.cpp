@@ -46,7 +46,7 @@ std::string counted(std::int64_t number, std::string_view what) {
 
 }  // namespace
 
-Narrator::Narrator(const Trace& trace, bool is_real) : trace_(trace), is_real_(is_real), tokens_(trace), wall_(trace) {
+Narrator::Narrator(const Trace& trace) : trace_(trace), tokens_(trace), wall_(trace) {
   if (const ServiceWords* words = service_words_of(trace); words != nullptr && !words->records.empty())
     deletes_ = words->records.front().deletes;
   std::map<std::pair<ProcessId, FactKind>, std::size_t> line;
@@ -164,7 +164,7 @@ std::string Narrator::key_phrase(const Fact& fact) const {
 std::string Narrator::lock_phrase(const Fact& fact) const {
   const std::string_view lock = trace_.name_of(fact.resource);
   const auto validity = [&]() -> std::string {
-    if (fact.value == never_ends) return is_real_ ? "with no known expiry" : "with no expiry";
+    if (fact.value == never_ends) return trace_.observed().leases() ? "with no expiry" : "with no known expiry";
     return fmt::format("until {} on its {} clock", reading(fact.clock, fact.value), name_of(fact.clock));
   };
   switch (fact.kind) {
@@ -172,7 +172,7 @@ std::string Narrator::lock_phrase(const Fact& fact) const {
       return fmt::format("tries to acquire {}", lock);
     case FactKind::granted: {
       std::string text = fmt::format("acquires {} {}", lock, validity());
-      if (!is_real_) text += ", as " + tokens_(fact.token);
+      if (trace_.observed().leases()) text += ", as " + tokens_(fact.token);
       if (fact.extra != 0) text += fmt::format(", fencing token {}", fact.extra);
       return text;
     }

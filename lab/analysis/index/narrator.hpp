@@ -14,8 +14,7 @@ namespace lockstep::exports {
 
 class Narrator {
  public:
-  /// `is_real`: the trace is of a real run, in which a lease without an end may have one that nobody was told.
-  explicit Narrator(const Trace& trace, bool is_real = false);
+  explicit Narrator(const Trace& trace);
 
   /// Needs: `index` is below the number of facts.
   std::string phrase(std::size_t index) const;
@@ -43,7 +42,6 @@ class Narrator {
   std::string reading(ClockKind clock, std::int64_t value) const;
 
   const Trace& trace_;
-  bool is_real_;
   std::string_view deletes_ = "deletes {0}";
   TokenNames tokens_;
   WallNames wall_;

@@ -156,7 +156,7 @@ Cause tested_cause_of(const Scenario& scenario, const Run& run, const exports::S
   add_node_timeout(scenario, index, violation.resource, cause);
   exports::add_renewal_limit(scenario, index, violation, cause);
   exports::add_harmful_write(run, index, violation, cause);
-  if (run.is_real || run.counters.events == 0) return cause;
+  if (!run.trace.is_repeatable() || run.counters.events == 0) return cause;
 
   const exports::SufficientFaults found = sufficient_faults(scenario, run, index, violation, traced, events_max);
   cause.fault_test = found.test;

@@ -55,7 +55,7 @@ std::vector<std::size_t> choose(const Trace& trace, const std::vector<bool>& is_
 
 std::string export_dot(const ExportInput& input, const DotLimits& limits) {
   const Trace& trace = input.trace;
-  const Narrator narrator(trace, input.is_real);
+  const Narrator narrator(trace);
   const Causality causality(trace);
   const std::size_t count = trace.facts().size();
 

@@ -24,7 +24,6 @@ struct ExportInput {
   std::string subtitle;  ///< what tells this run from others, such as "seed 7, algorithm redlock"
   std::string conclusion{};  ///< of the run's verdict; empty: what the violations alone say
   std::string cause{};       ///< of the worst violation, as a report gives it; empty: what the trace alone shows
-  bool is_real = false;      ///< of `lockstep confirm`: it has too few facts for a cause
 };
 
 /// A transcript: one line per fact, for people and for tests that compare whole runs.

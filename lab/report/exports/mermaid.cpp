@@ -99,7 +99,7 @@ class Diagram {
  public:
   Diagram(const ExportInput& input, const MermaidLimits& limits)
       : input_(input), trace_(input.trace), limits_(limits), story_(input.trace, input.history),
-        narrator_(input.trace, input.is_real) {
+        narrator_(input.trace) {
     find_choir();
   }
 

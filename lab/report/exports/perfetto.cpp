@@ -61,7 +61,7 @@ constexpr std::string_view title_of(Row row) {
 class Writer {
  public:
   explicit Writer(const ExportInput& input)
-      : input_(input), trace_(input.trace), story_(input.trace, input.history), narrator_(input.trace, input.is_real) {}
+      : input_(input), trace_(input.trace), story_(input.trace, input.history), narrator_(input.trace) {}
 
   std::string write() {
     add_processes();
@@ -259,7 +259,7 @@ class Writer {
         args += "," + arg("valid until (true time)", seconds(hold.valid_until.ns(), 9) + " s");
       const Spot where = place(hold.client.value, Row::believes, hold.belief());
       slice(where, hold.belief(), fmt::format("holds {}", lock), "belief", args);
-      for (const TimeSpan& lapse : hold.lapses) slice(where, lapse, input_.is_real ? "lease expired or lost" : "lease expired", "overrun", "");
+      for (const TimeSpan& lapse : hold.lapses) slice(where, lapse, trace_.observed().leases() ? "lease expired" : "lease expired or lost", "overrun", "");
     }
   }
 

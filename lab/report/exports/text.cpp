@@ -15,7 +15,7 @@ using namespace exports;
 
 std::string export_text(const ExportInput& input) {
   const Trace& trace = input.trace;
-  const Narrator narrator(trace, input.is_real);
+  const Narrator narrator(trace);
   const int decimals = decimals_needed(trace);
   const std::size_t time_width = seconds(trace.end().ns(), decimals).size();
   std::size_t name_width = 0;
@@ -35,7 +35,7 @@ std::string export_text(const ExportInput& input) {
   out += (input.conclusion.empty() ? conclusion_of(trace, input.history, input.violations) : input.conclusion) + "\n";
   if (!input.cause.empty()) {
     out += fmt::format("cause: {}.\n", input.cause);
-  } else if (const std::optional<std::size_t> headline = headline_violation(input.violations); headline && !input.is_real) {
+  } else if (const std::optional<std::size_t> headline = headline_violation(input.violations); headline && trace.observed().everything()) {
     const Cause cause = cause_of(trace, Story(trace, input.history), input.violations[*headline]);
     if (cause.mechanism != Mechanism::unknown) out += fmt::format("cause: {}.\n", describe(trace, cause));
   }

@@ -18,7 +18,7 @@ class CalloutFinder {
  public:
   CalloutFinder(const Run& run, const exports::Story& story, const Violation* headline, const Cause* cause)
       : run_(run), trace_(run.trace), story_(story), headline_(headline) {
-    if (run.is_real)  // no cause says whose faults matter
+    if (!trace_.observed().everything())  // no cause says whose faults matter
       for (std::uint32_t id = 1; id <= trace_.processes().size(); ++id) named_.insert(ProcessId(id));
     if (cause == nullptr) return;
     for (const Evidence& evidence : cause->evidence) {
@@ -37,7 +37,7 @@ class CalloutFinder {
     if (headline_ != nullptr || fault_count_ <= faults_without_violation_max)
       for (auto& [what, fault] : faults_)
         if (found_.size() < faults_max) found_.push_back(std::move(fault));
-    if (run_.test_failure) {
+    if (trace_.observed().program_steps()) {
       add_application_steps();
       return std::move(found_);
     }

@@ -121,7 +121,7 @@ std::optional<TrueTime> first_fault(const exports::Story& story) {
 Stretch stretch_around(const Recording& recording, std::size_t count) {
   const std::vector<std::int64_t>& beats = recording.scene.beats;
   const TrueTime middle = recording.headline ? recording.run.violations[*recording.headline].at
-                                             : first_fault(recording.story).value_or(recording.run.test_failure ? recording.story.end : TrueTime());
+                                             : first_fault(recording.story).value_or(recording.run.reported_failure ? recording.story.end : TrueTime());
   const auto index =
       static_cast<std::size_t>(std::lower_bound(beats.begin(), beats.end(), middle.ns()) - beats.begin());
   const std::size_t before = count * 6 / 10;
@@ -474,7 +474,7 @@ Excerpt::Excerpt(const Recording& recording, Occasion occasion) {
                                    short_one && scene.is_about_election ? "around the election"
                                    : recording.headline           ? "around the violation"
                                    : first_fault(recording.story) ? "around the first fault"
-                                                                  : recording.run.test_failure ? "up to the failure" : "from the start"));
+                                                                  : recording.run.reported_failure ? "up to the failure" : "from the start"));
   else if (scene.folded > 0 && !is_slide)
     left_out.push_back(scene.folded == 1 ? std::string("1 repeated request omitted")
                                          : fmt::format("{} repeated requests omitted", scene.folded));

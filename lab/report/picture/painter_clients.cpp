@@ -111,7 +111,7 @@ void Painter::paint_hold(const Item& item, float x0, float x1, const Area& row) 
   };
   for (const TimeSpan& lapse : hold.lapses) {
     // A real lease may have expired long before its library said so.
-    const bool is_reported = scene_.is_real && std::count(hold.not_extended.begin(), hold.not_extended.end(), lapse.begin) > 0;
+    const bool is_reported = !in_.recording.trace().observed().leases() && std::count(hold.not_extended.begin(), hold.not_extended.end(), lapse.begin) > 0;
     const std::string what = is_reported ? "reported lost" : "lease expired";
     doubt(lapse.begin.ns(), lapse.end.ns(),
           {fmt::format("{}, overrun by {}", what, exports::short_length(lapse.length())), what});

@@ -196,7 +196,7 @@ std::string Painter::role_words(std::size_t number) const {
         condition.kind == exports::Condition::Trouble::crashed && in_.cursor && condition.span.begin <= *in_.cursor &&
         (*in_.cursor < condition.span.end || condition.lasts))
       return "down";
-  if (in_.recording.run.test_failure) return "";
+  if (in_.recording.trace().scenario_role() == ScenarioRole::none) return "";
   if (lane.roles.empty()) {
     const bool is_node = lane.role == Role::node;
     const std::string_view what =

@@ -31,7 +31,7 @@ Area Painter::paint_expired(const Item& item, const Area& bar, Colour colour) {
     label_bar(part, {who + ", " + what, what}, Face::small, look_.ink, look_.ground);
     valid.right = std::min(valid.right, part.left);
   };
-  for (const TimeSpan& lapse : hold.lapses) hollow(lapse.begin.ns(), lapse.end.ns(), scene_.is_real ? "lost" : "expired");
+  for (const TimeSpan& lapse : hold.lapses) hollow(lapse.begin.ns(), lapse.end.ns(), in_.recording.trace().observed().leases() ? "expired" : "lost");
   const Track& doubts = scene_.lane(hold.client)->doubts;
   const std::int64_t until = hold.lapses.empty() ? item.end : std::min(item.end, hold.lapses.front().begin.ns());
   for (std::size_t d = doubts.first_after(item.begin); d < doubts.items().size() && doubts.items()[d].begin < until; ++d)

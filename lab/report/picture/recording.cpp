@@ -35,7 +35,7 @@ constexpr std::uint64_t recording_tested_events_max = 400'000;
 
 /// A real run says so, and has no lesson or exercise: those are about the simulation.
 Scenario as_shown(Scenario scenario, const Run& run) {
-  if (!run.is_real || run.test_failure) return scenario;
+  if (run.trace.scenario_role() != ScenarioRole::guides) return scenario;
   scenario.title = "Real run: " + (scenario.title.empty() ? scenario.name : scenario.title);
   scenario.lesson.clear();
   scenario.exercise.clear();
@@ -48,13 +48,13 @@ Recording::Recording(Scenario of, Run recorded)
     : scenario(as_shown(std::move(of), recorded)),
       run(std::move(recorded)),
       story(run.trace, run.history),
-      narrator(run.trace, run.is_real),
+      narrator(run.trace),
       causality(run.trace),
-      scene(run.trace, story, run.violations, scenario, run.is_real),
+      scene(run.trace, story, run.violations, scenario),
       verdict(is_whole(run) ? analysis::verdict_with_breach(scenario, run) : analysis::verdict_of(scenario, run)),
       conclusion(verdict.conclusion),
       headline(headline_violation(run.violations)),
-      cause(headline && !run.is_real
+      cause(headline && run.trace.observed().everything()
                 ? std::optional(tested_cause_of(scenario, run, story, run.violations[*headline], recording_tested_events_max))
                 : std::nullopt),
       told_cause(cause && is_whole(run) ? analysis::with_breach_of_script(*cause, scenario, run) : cause),
@@ -66,7 +66,7 @@ Recording::Recording(Scenario of, Run recorded)
 
 void Recording::judge_expectations() const {
   std::call_once(judges_, [this] {
-    if (!is_whole(run) || run.is_real) return;
+    if (!is_whole(run) || !run.trace.is_repeatable()) return;
     analysis::Verdict continued = verdict;
     analysis::RunExpectations judged =
         analysis::expectations_of(scenario, run, Metrics(run, scenario), continued, 5 * recording_tested_events_max);

@@ -8,8 +8,7 @@
 namespace lockstep::picture {
 
 Scene::Scene(const Trace& trace, const exports::Story& story, std::span<const Violation> violations,
-             const Scenario& scenario, bool real)
-    : is_real(real) {
+             const Scenario& scenario) {
   end = std::max<std::int64_t>(story.end.ns(), 1);
   SceneBuilder(trace, story, violations, scenario, *this).build();
 }

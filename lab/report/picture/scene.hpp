@@ -158,9 +158,8 @@ class Scene {
  public:
   /// `scenario`: for what servers are in their groups at the start, and what the lock keeps back of its leases.
   Scene(const Trace& trace, const exports::Story& story, std::span<const Violation> violations,
-        const Scenario& scenario, bool real = false);
+        const Scenario& scenario);
 
-  bool is_real;  ///< of a real run, which does not show what the servers know
   std::int64_t end = 1;  ///< ns; at least 1
   std::int64_t last_act = 0;  ///< ns; afterwards no client does anything, no late message of one arrives, and no fault begins
   std::vector<Lane> lanes;

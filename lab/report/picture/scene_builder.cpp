@@ -174,15 +174,17 @@ void SceneBuilder::build() {
   add_strips();
   find_owners();
   add_keys();
-  if (!scene_.is_real) add_roles();
+  if (trace_.observed().server_state) add_roles();
   add_disk_marks();
   add_states();
   add_conditions();
   add_faults();
   add_arrows();
   add_rounds();
-  if (!scene_.is_real) add_doubts();
-  if (!scene_.is_real) add_orphans();
+  if (trace_.observed().everything()) {  // these compare what clients believe with what servers have
+    add_doubts();
+    add_orphans();
+  }
   add_flags();
   find_last_act();
 }

@@ -64,7 +64,7 @@ void SceneBuilder::weigh_messages() {
   std::sort(felt_touches.begin(), felt_touches.end());
 
   fold_tries();
-  if (scene_.is_real) fold_wire_tries();
+  if (!trace_.observed().requests) fold_wire_tries();
   const auto touched = [](const std::vector<Touch>& touches, const exports::Exchange& exchange) {
     return exchange.executed && std::binary_search(touches.begin(), touches.end(),
                                                    Touch{exchange.server, exchange.client, *exchange.executed});

@@ -151,7 +151,7 @@ void SceneBuilder::find_last_act() {
   for (const Violation& violation : violations_) last = std::max(last, violation.at + violation.lasted);
   for (const exports::Condition& condition : story_.conditions)
     last = std::max(last, condition.lasts ? condition.span.begin : condition.span.end);
-  if (scene_.is_real && story_.holds.empty()) last = story_.end;  // an application test ends with its failure
+  if (!trace_.observed().leases() && story_.holds.empty()) last = story_.end;  // nothing shows when the clients were done
   scene_.last_act = std::min(last, story_.end).ns();
 }
 

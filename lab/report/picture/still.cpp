@@ -92,7 +92,7 @@ class StillPainter {
     } else {
       const Point sign[3] = {{x, y - s}, {x + s * 1.1F, y + s * 0.85F}, {x - s * 1.1F, y + s * 0.85F}};
       sheet_.polygon(sign, look_.danger);
-      if (const std::optional<TestFailure>& failure = recording_.run.test_failure) {
+      if (const std::optional<ReportedFailure>& failure = recording_.run.reported_failure) {
         write(failure->headline, Face::text, look_.danger_text, left);
         for (const std::string& sentence : failure->schedule) write(sentence, Face::text, look_.ink, left);
       } else {
@@ -199,12 +199,13 @@ class StillPainter {
       write("Exercise: " + scenario.exercise, Face::text, look_.ink, margin());
       y_ += em(0.4F);
     }
-    std::string words = !options_.has_heading || is_slide() || recording_.run.test_failure ? ""
-                        : recording_.run.is_real
+    const ScenarioRole role = recording_.trace().scenario_role();
+    std::string words = !options_.has_heading || is_slide() || role == ScenarioRole::none ? ""
+                        : role == ScenarioRole::guides
                             ? scenario.name + ", with a real library and real servers"
                             : fmt::format("{}, seed {}, algorithm {}", scenario.name, recording_.run.seed,
                                           title_of_lock(scenario.algorithm));
-    if (recording_.run.is_real && recording_.story.keys.empty() && !words.empty())
+    if (!recording_.trace().observed().server_state && recording_.story.keys.empty() && !words.empty())
       words += ", whose lock records were not observed";
     for (const std::string& phrase : excerpt_.left_out)
       if (options_.axis == nullptr) words += (words.empty() ? "" : " \u00b7 ") + phrase;

@@ -252,7 +252,7 @@ class EventTeller {
     } else if (fact.kind == FactKind::slowed && fact.value != 1000) {
       add(fault, i, say("{} becomes {} times slower", who, exports::times_words(fact.value)));
     } else if (fact.kind == FactKind::key_expired && !told_.is_lock(fact.resource)) {
-      if (!told_.is_real)
+      if (told_.trace.observed().server_state)
         add(warning, i, say("{} finds that the key \"{}\" has expired", who, told_.trace.key_name(fact.resource)));
     } else if (fact.kind == FactKind::key_expired && expires_by_leader()) {
       add_expiry(fact.at, fact.process, scope_.owner_in(i), fact.resource).fact = i;
@@ -284,7 +284,7 @@ class EventTeller {
     if (fact.kind == FactKind::key_set || fact.kind == FactKind::key_retimed)
       deadlines_[{fact.process, fact.resource}] = fact;
     if ((fact.kind != FactKind::granted && fact.kind != FactKind::extended) || deadlines_.empty() ||
-        recording_.scenario.nodes.size() != 1 || !scope_.has(fact.process) || told_.is_real)
+        recording_.scenario.nodes.size() != 1 || !scope_.has(fact.process) || !told_.trace.has_exact_times())
       return;
     const std::optional<TrueTime> deadline = deadline_of(deadlines_.begin()->first.first, fact.resource);
     if (!deadline) return;

@@ -124,7 +124,7 @@ std::string numbers_text(const picture::Recording& recording) {
   std::vector<std::string> names;
   for (const NumberExpectation& number : recording.scenario.expect.numbers)
     if (std::find(names.begin(), names.end(), number.metric) == names.end()) names.push_back(number.metric);
-  if (names.empty() || recording.run.is_real) return "";
+  if (names.empty() || !recording.trace().observed().everything()) return "";
   const Metrics metrics(recording.run, recording.scenario, names);
   std::string text;
   for (std::string name : names) {
@@ -181,8 +181,8 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
     to += (to.empty() || sentence.empty() ? "" : " ") + sentence;
   };
   if (!recording.reason.empty()) step.detail = "Cause: " + recording.short_reason + '.';
-  if (recording.run.test_failure)
-    for (const std::string& sentence : recording.run.test_failure->schedule) add(step.detail, sentence);
+  if (recording.run.reported_failure)
+    for (const std::string& sentence : recording.run.reported_failure->schedule) add(step.detail, sentence);
   add(step.text, recording.scene.service_summary);
   // A declared near miss is still luck, which a lesson has to say.
   const std::vector<analysis::Caveat>& caveats = recording.caveats();

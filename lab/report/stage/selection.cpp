@@ -131,7 +131,7 @@ class StorySelector {
         weight = std::max(weight, 60) + 30;
       if (renews_during_fault(i)) weight = std::max(weight, 70);
       // Each statement of an application may matter, unless it repeats one.
-      if (recording_.run.test_failure)
+      if (recording_.trace().observed().program_steps())
         weight = weight_of(step.kind) - of_kind[step.kind] / 4 -
                  (step.is_request() ? 25 * of_command[{step.subject, step.command}]++ : 0);
       if (weight >= weight_min) weights.emplace_back(weight, i);

@@ -78,7 +78,7 @@ class Snapshots::Writer {
  private:
   std::string name(ProcessId process) const { return std::string(recording_.trace().name_of(process)); }
   std::string name(Resource resource) const { return std::string(recording_.trace().name_of(resource)); }
-  bool names_locks() const { return story_.locks.size() > 1 || recording_.run.test_failure; }
+  bool names_locks() const { return story_.locks.size() > 1 || recording_.trace().observed().program_steps(); }
   bool is_client(ProcessId process) const { return process && recording_.trace().role_of(process) == Role::client; }
   ProcessState state_of(ProcessId process) const { return of_.log_.after(process, moment_.fact, moment_.at); }
   std::string_view record_name() const { return of_.log_.record_words().name; }
@@ -110,7 +110,7 @@ class Snapshots::Writer {
             std::clamp(std::chrono::duration<double>(state.left_of(*timer, moment_.at)) / timer->length, 0.0, 1.0);
       add_registers(out, process, state, box.role == Role::store);
     }
-    if (recording_.run.test_failure) add_application_step(out, process);
+    if (recording_.trace().observed().program_steps()) add_application_step(out, process);
     add_clock(out, state);
     add_conditions(out, process, state);
     if (state.failure && state.halt == Halt::none)
@@ -371,7 +371,7 @@ class Snapshots::Writer {
                        badge.title.back()};
       if (key.ttl) set_timer(badge, state, *key.ttl, false);
       if (!key.ttl && of_.log_.service().expiry == RecordExpiry::removed &&
-          (!recording_.run.is_real || recording_.run.test_failure))
+          recording_.trace().observed().key_ttls)
         badge.detail = {"no TTL"};
       const bool is_broken =
           recording_.headline && recording_.run.violations[*recording_.headline].resource == key.name;

@@ -107,7 +107,7 @@ void complete_instants(const picture::Recording& recording, std::vector<Draft>& 
     now = step->end = std::max(step->end, step->begin);
     const std::size_t own = std::max(shown, step->fact);
     // An application can make several requests in one instant.
-    shown = recording.run.test_failure ? own : recording.fact_at(now);
+    shown = recording.trace().observed().program_steps() ? own : recording.fact_at(now);
     for (auto later = step + 1; later != steps.end() && later->end <= now; ++later)
       if (later->is_fault() && later->end == now && later->first_fact > own)
         shown = std::min(shown, later->first_fact - 1);
@@ -190,7 +190,7 @@ std::vector<const exports::Exchange*> requests_in(Scope& scope, std::vector<Draf
 std::vector<Draft> drafts_of(Scope& scope) {
   std::vector<Draft> remarks;
   std::set<std::size_t> told_facts;
-  std::vector<Draft> steps = scope.recording.run.test_failure
+  std::vector<Draft> steps = scope.recording.trace().observed().program_steps()
                                  ? application_steps(scope, told_facts)
                                  : request_steps(scope, requests_in(scope, remarks), told_facts);
   for (const std::vector<Draft>& more :

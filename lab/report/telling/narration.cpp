@@ -39,7 +39,6 @@ NarrationWriter::NarrationWriter(const Told& told) : told_(told), log_(told.log)
     Run run;
     run.trace = told.trace;
     run.history = History(run.trace);
-    run.is_real = told.is_real;
     own_recording_ = std::make_shared<const Recording>(Scenario(), std::move(run));
   }
   own_log_ = std::make_shared<const ProcessLog>(told.recording != nullptr ? *told.recording : *own_recording_);
@@ -147,7 +146,7 @@ void NarrationWriter::tell_hold(const Hold& hold) {
   if (hold.lapses.empty() && hold.end == Hold::End::released && !hold.release) return;
   for (const TimeSpan& lapse : hold.lapses) {
     if (lapse.is_empty() || lapse.begin <= *hold.granted) continue;  // over from the beginning: the grant says so
-    if (told_.is_real && std::count(hold.not_extended.begin(), hold.not_extended.end(), lapse.begin) > 0)
+    if (!told_.trace.observed().leases() && std::count(hold.not_extended.begin(), hold.not_extended.end(), lapse.begin) > 0)
       continue;  // the library's loss signal, which is told below; when the lease expired is not known
     const bool notices = hold.end == Hold::End::abandoned && lapse.end == hold.believed_until;
     const Halt halt = log_->after(hold.client, log_->recording().fact_at(lapse.begin), lapse.begin).halt;
@@ -194,7 +193,7 @@ void NarrationWriter::tell_grant(const Hold& hold) {
     text += fmt::format(" on {} of {} nodes", replies.positive, replies.asked);
   if (*hold.granted - hold.asked >= 1ms) text += fmt::format(" after {}", short_length(*hold.granted - hold.asked));
   if (fact.value == never_ends) {
-    text += told_.is_real ? ", with no known expiry" : ", with no expiry";
+    text += told_.trace.observed().leases() ? ", with no expiry" : ", with no known expiry";
   } else {
     const Duration left = Duration(fact.value) - log_->after(hold.client, hold.grant_fact, fact.at).read_clock(fact.clock, fact.at);
     text += left > Duration(0) ? fmt::format(", valid for {} on its {} clock", short_length(left),
@@ -238,7 +237,7 @@ void NarrationWriter::tell_end(const Hold& hold) {
             fact);
       } else {
         const std::string missing =
-            told_.is_real ? "gets an error or no reply" : missing_words(log_->replies_to(hold.acquisition, Phase::releasing));
+            told_.trace.observed().requests ? missing_words(log_->replies_to(hold.acquisition, Phase::releasing)) : "gets an error or no reply";
         add(hold.believed_until, hold.client, Tone::turn,
             fmt::format("{} tries to release {} after {}, but {}.", who, lock,
                         short_length(hold.belief().length()),
@@ -295,7 +294,7 @@ std::size_t Narration::at_fact(std::size_t fact) const {
 }
 
 Narration narrate(const Told& told, const NarrationLimits& limits) {
-  return told.is_application ? narrate_application(told, limits.sentences) : NarrationWriter(told).tell(limits);
+  return told.trace.observed().program_steps() ? narrate_application(told, limits.sentences) : NarrationWriter(told).tell(limits);
 }
 
 }  // namespace lockstep::picture

@@ -298,7 +298,7 @@ void NarrationWriter::tell_violations(const NarrationLimits& limits) {
     left_out_ += std::erase_if(shown, [&](const Violation& one) { return one.at > times[limits.sentences]; });
   }
   const std::vector<Cause> causes =
-      told_.is_real ? std::vector<Cause>(shown.size()) : causes_of(told_.trace, told_.story, shown);
+      told_.trace.observed().everything() ? causes_of(told_.trace, told_.story, shown) : std::vector<Cause>(shown.size());
   std::string of_headline;
   if (const Recording* of = told_.recording; of != nullptr && of->told_cause)
     of_headline = lockstep::describe(told_.trace, cause_of(told_.trace, told_.story, of->run.violations[*of->headline]));

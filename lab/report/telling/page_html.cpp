@@ -71,7 +71,7 @@ std::string page_html(const Recording& recording, Occasion occasion, const Json&
            markup::html_foot;
   std::string out = markup::html_head(scenario.title, style);
   out += fmt::format("<h1>{}</h1>\n", xml_text(scenario.title));
-  const std::optional<TestFailure>& failure = recording.run.test_failure;
+  const std::optional<ReportedFailure>& failure = recording.run.reported_failure;
   if (failure) {
     out += fmt::format("<p class=\"verdict broken\">\u25B2 {}</p>\n", xml_text(failure->headline));
     for (const std::string& sentence : failure->schedule) out += fmt::format("<p>{}</p>\n", xml_text(sentence));
@@ -110,8 +110,8 @@ std::string page_html(const Recording& recording, Occasion occasion, const Json&
   if (!scenario.lesson.empty()) out += fmt::format("<h2>Lesson</h2>\n<p>{}</p>\n", xml_text(scenario.lesson));
   if (!scenario.exercise.empty()) out += fmt::format("<h2>Exercise</h2>\n<p>{}</p>\n", xml_text(scenario.exercise));
   if (!scenario.source.empty()) out += fmt::format("<p class=\"source\">Source: {}</p>\n", xml_text(scenario.source));
-  const bool is_real = recording.run.is_real;
-  out += fmt::format("<details><summary>Settings of {}</summary>\n<table>\n", is_real ? "the simulation" : "this run");
+  const bool repeats = recording.trace().is_repeatable();
+  out += fmt::format("<details><summary>Settings of {}</summary>\n<table>\n", repeats ? "this run" : "the simulation");
   for (const SettingLine& setting : settings_of(scenario))
     out += fmt::format("<tr><td>{}</td><td>{}</td></tr>\n", xml_text(setting.name), xml_text(setting.text));
   Json for_students = to_json(scenario);
@@ -121,7 +121,7 @@ std::string page_html(const Recording& recording, Occasion occasion, const Json&
   out += fmt::format(
       "</table>\n</details>\n<details><summary>The scenario file</summary>\n<pre><code>{}</code></pre>\n</details>\n",
       markup::xml_escaped(file_text(for_students)));
-  if (is_real)
+  if (!repeats)
     return out + "<footer>Lockstep, with a real library and real servers. Each real run differs.</footer>\n" +
            markup::html_foot;
   out += fmt::format(

@@ -22,8 +22,6 @@ struct Told {
   const exports::Narrator& narrator;
   std::span<const Violation> violations;
   bool goes_on = false;  ///< the trace is only the beginning of a run
-  bool is_real = false;  ///< see Run::is_real
-  bool is_application = false;  ///< see Run::test_failure
   // Of the same run. A narration makes those that are missing.
   const Recording* recording = nullptr;
   const ProcessLog* log = nullptr;
@@ -52,8 +50,7 @@ struct Told {
 
 inline Told told(const Recording& recording, const ProcessLog* log = nullptr) {
   return {recording.run.trace, recording.story, recording.narrator, recording.run.violations,
-          recording.trace().end() < TrueTime(recording.scenario.duration), recording.run.is_real,
-          recording.run.test_failure.has_value(), &recording, log};
+          recording.trace().end() < TrueTime(recording.scenario.duration), &recording, log};
 }
 
 }  // namespace lockstep::picture
