@@ -37,11 +37,13 @@ std::unique_ptr<Lock> make_lua_lock(const LockOptions& options, const LockPlace&
   return std::make_unique<lua_lock::LuaLock>(options, place, make_api(options, place));
 }
 
-template <std::unique_ptr<Lock> (*make_lock)(const LockOptions&, const LockPlace&)>
-std::unique_ptr<Lock> make_on_redis(const LockOptions& options, const LockPlace& place) {
-  std::unique_ptr<Lock> lock = make_lock(options, place);
+std::unique_ptr<Lock> with_fencing(std::unique_ptr<Lock> lock, const LockOptions& options, const LockPlace& place) {
   if (options.fencing) return std::make_unique<Fenced>(std::move(lock), options, place, true);
   return lock;
+}
+
+std::unique_ptr<Lock> make_lua_on_redis(const LockOptions& options, const LockPlace& place) {
+  return with_fencing(make_lua_lock<lua_lock::make_redis_api>(options, place), options, place);
 }
 
 Algorithm lua_row(std::string_view name, std::string_view service) {
@@ -59,6 +61,14 @@ Algorithm lua_row(std::string_view name, std::string_view service) {
 
 const LuaSource* lua_source_of(const LockOptions& options) {
   return options.own.settings() == &lua_settings ? &options.own.as<LuaSource>() : nullptr;
+}
+
+Algorithm row_for_one_run(Algorithm command_row, const LockCommand& command) {
+  command_row.factory = [process = std::make_shared<ProcessOfRun>(command)](const LockOptions& options,
+                                                                            const LockPlace& place) {
+    return with_fencing(std::make_unique<CommandLock>(options, place, process), options, place);
+  };
+  return command_row;
 }
 
 std::string add_terms_of_scenario(const LockOptions& options, Terms& terms) {
@@ -92,7 +102,7 @@ LuaDescription describe_lua(const LuaSource& source) {
 std::vector<Algorithm> user::locks() {
   Algorithm single = lua_row("lua", "redis");
   single.options.insert(single.options.end(), {"fencing", "place", "wait"});
-  single.make = make_on_redis<make_lua_lock<lua_lock::make_redis_api>>;
+  single.make = make_lua_on_redis;
 
   Algorithm majority = single;
   majority.name = "lua-majority";
@@ -120,7 +130,6 @@ std::vector<Algorithm> user::locks() {
                     .service = "redis",
                     .options = {"retry_count", "retry_delay", "fencing", "ttl", "extension", "place", "wait"},
                     .defaults = {.retry_delay = Distribution::constant(100ms), .own = Values(command_settings)},
-                    .make = make_on_redis<make<CommandLock>>,
                     .loss_signal_name = "a refused renewal or the library's report",
                     .if_server_dies = ServerDeath::fails_after_reboot,
                     .terms_are_declared = true};

@@ -80,9 +80,9 @@ TestResult check_experiment(const PlannedExperiment& planned, const std::string&
   return result;
 }
 
-Json values_unless_piped(const std::string& file) {
+Json values_unless_piped(const std::string& file, const LockCommand& command = {}) {
   std::error_code error;
-  return std::filesystem::is_regular_file(file, error) ? read_values_of_file(file).json.value_or(Json()) : Json();
+  return std::filesystem::is_regular_file(file, error) ? read_values_of_file(file, command).json.value_or(Json()) : Json();
 }
 
 int check_command(const std::vector<std::string>& paths, const CommandContext& context, FaultModelCheck search, ExperimentPlanner plan) {
@@ -96,10 +96,10 @@ int check_command(const std::vector<std::string>& paths, const CommandContext& c
   for (const std::string& warning : found.warnings) console.err << "lockstep check: warning: " << warning << "\n";
   for (const std::string& problem : found.problems) console.err << "lockstep check: " << problem << "\n";
   for (const std::string& file : found.files) {
-    const ReadResult result = read_scenario_file(file);
-    const Json values = values_unless_piped(file);
+    const ReadResult result = read_scenario_file(file, context.lock_command());
+    const Json values = values_unless_piped(file, context.lock_command());
     if (has_experiment(values)) {
-      all_sound &= check_experiment(plan(values, file), file, console) == TestResult::held;
+      all_sound &= check_experiment(plan(values, file, context.lock_command()), file, console) == TestResult::held;
     } else if (result.scenario && result.problems.empty()) {
       grading::ExerciseCheck checked = check_exercise(file, *result.scenario, search);
       if (is_unusable(*result.scenario)) checked.result = TestResult::not_tested;

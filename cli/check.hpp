@@ -13,7 +13,8 @@ namespace lockstep {
 /// Errors: RunError.
 using FaultModelCheck = grading::ExerciseCheck (*)(const grading::Exercise&);
 
-using ExperimentPlanner = PlannedExperiment (*)(const Json& values, const std::string& file);
+using ExperimentPlanner = PlannedExperiment (*)(const Json& values, const std::string& file,
+                                                const LockCommand& command);
 
 /// Without `search` or `plan`, a file that needs it gives `needs_sweeps`, before anything is printed.
 Action add_check_with(CLI::App& app, const CommandContext& context, FaultModelCheck search, ExperimentPlanner plan);

@@ -93,9 +93,9 @@ std::optional<CompareRequest> read_request(const CompareOptions& options, const 
         find_one_scenario(options.paths[std::min(i, options.paths.size() - 1)], context);
     if (!file) return std::nullopt;
     side.file = *file;
-    std::optional<std::vector<Scenario>> read = read_scenarios({*file}, context.console, side.changes);
+    std::optional<std::vector<Scenario>> read = read_scenarios({*file}, context.console, context.lock_command(), side.changes);
     if (read) side.scenario = std::move(read->front());
-    if (read) side.json = read_changed_values(*file, side.changes, context.console).value_or(Json());
+    if (read) side.json = read_changed_values(*file, side.changes, context.lock_command(), context.console).value_or(Json());
     good = good && read;
   }
   if (!good) return std::nullopt;

@@ -47,7 +47,7 @@ class ExperimentCommands {
     }
     Json values = chosen_.source;
     values["seed"] = chosen_.scenario.seed;
-    for (const Change& change : experiment.changes) make_change(change, values);
+    for (const Change& change : experiment.changes) make_change(change, values, chosen_.scenario.lock_command);
     const std::string& file = chosen_.scenario.file;
     // As written by the program, it holds the Lua lock and the measurements that the file only names.
     if (const ReadResult read = read_scenario_json(values, file, directory_of(file)); read.scenario)
@@ -57,7 +57,7 @@ class ExperimentCommands {
     do path = (std::filesystem::path(folder_) / fmt::format("experiment-{}.json", ++saved_)).string();
     while (is_protected(path, FileKind::scenario));
     if (!problem) problem = write_scenario(path, std::move(values), file);
-    return program_name() + " run " + shell_word(path) + lock_command_flag();
+    return program_name() + " run " + shell_word(path) + lock_command_flag(chosen_.scenario.lock_command);
   }
 
   std::optional<std::string> problem;

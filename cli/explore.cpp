@@ -7,7 +7,6 @@
 #include <cmath>
 #include <filesystem>
 
-#include "algorithms/command/child/lock_command.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/lock_alone.hpp"
 #include "cli/common/run_options.hpp"
@@ -70,8 +69,8 @@ class ExploreCommand {
       std::vector<explore::ShardText> shards;
       for (std::string& text : ranks->gather(search ? explore::shard_text(*search, program_version()) : ""))
         shards.push_back({fmt::format("the result of rank {}", shards.size()), std::move(text)});
-      if (!is_first) return ranks->help(1) ? as_expected : defect;  // waits until the first rank is done
-      if (search) search = explore::merge_shards(shards, problems_);
+      if (!is_first) return ranks->help(1, {}) ? as_expected : defect;  // waits until the first rank is done
+      if (search) search = explore::merge_shards(shards, problems_, context_.lock_command());
     }
     int status = bad_input;
     if (search && !arguments_.journal.empty())
@@ -101,11 +100,11 @@ class ExploreCommand {
   /// Then the question is whether it keeps its contract.
   bool is_lock_alone() const {
     return arguments_.merge.empty() &&
-           (arguments_.path.empty() ? !lock_command().empty() : is_lua_file_name(arguments_.path));
+           (arguments_.path.empty() ? static_cast<bool>(context_.lock_command()) : is_lua_file_name(arguments_.path));
   }
 
   std::optional<Scenario> read_scenario(const std::vector<Change>& changes) {
-    return is_lock_alone() ? read_scenario_for_lock(arguments_.path, context_.console, changes)
+    return is_lock_alone() ? read_scenario_for_lock(arguments_.path, context_.lock_command(), context_.console, changes)
                            : read_one_scenario(arguments_.path, context_, changes);
   }
 
@@ -170,7 +169,7 @@ class ExploreCommand {
       shards.push_back({quote_path(path), read_input(path).bytes});
     }
     prepare_outputs();
-    return explore::merge_shards(shards, problems_);
+    return explore::merge_shards(shards, problems_, context_.lock_command());
   }
 
   std::optional<explore::Exploration> run_search(bool is_first) {
@@ -204,7 +203,7 @@ class ExploreCommand {
           });
         });
 
-    if (!lock_command().empty()) lockstep::run(*scenario);  // its start, which may compile, is not part of the budget
+    if (scenario->lock_command) lockstep::run(*scenario);  // its start, which may compile, is not part of the budget
     explore::Budget budget(budget_s_);
     Progress progress(console_.err, console_.err_is_terminal && is_first, 1, "s");
     explore::Options options = options_;

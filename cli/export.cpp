@@ -135,7 +135,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
     return become_viewer(context, "export", arguments_of(options), "--out timeline.svg writes the same timeline as SVG");
 
   set_replay_hint(
-      program_name() + fmt::format(" run {} --seed {}", scenario->file + lock_command_flag(), parsed.options.seed.value_or(scenario->seed)));
+      program_name() + fmt::format(" run {} --seed {}", scenario->file + lock_command_flag(context.lock_command()), parsed.options.seed.value_or(scenario->seed)));
   RunOptions detailed = parsed.options;
   detailed.records_details = true;
   const real::ReadRun read = stored                 ? real::ReadRun{stored->run, ""}

@@ -172,7 +172,9 @@ class GradeCommand {
 
 Action add_check_with_search(CLI::App& app, const CommandContext& context) {
   return add_check_with(app, context, grading::doubts_about_fault_model,
-                        [](const Json& values, const std::string& file) { return plan_experiment(values, file); });
+                        [](const Json& values, const std::string& file, const LockCommand& command) {
+                          return plan_experiment(values, file, {.lock_command = command});
+                        });
 }
 
 Action add_grade(CLI::App& app, const CommandContext& context) {

@@ -12,7 +12,6 @@
 #include <ostream>
 
 #include "algorithms/user/user_locks.hpp"
-#include "algorithms/command/child/lock_command.hpp"
 #include "cli/common/commands.hpp"
 #include "lab/report/progress.hpp"
 #include "lab/report/report.hpp"
@@ -74,7 +73,7 @@ class LockFinder {
 };
 
 /// What a cell is called: set-token/holder-pause.
-int show(const Options& options, const Console& console) {
+int show(const Options& options, const LockCommand& command, const Console& console) {
   LockFinder find_lock(options);
   const std::size_t slash = options.show.rfind('/');
   const Algorithm* lock = find_lock(options.show.substr(0, slash));
@@ -88,7 +87,7 @@ int show(const Options& options, const Console& console) {
   if (lock == nullptr || trouble == nullptr)
     return refuse(console, "matrix", fmt::format("--show: expected LOCK/FAULT, with one of the faults {}; found \"{}\"",
                                                  fmt::join(names, ", "), options.show));
-  std::optional<Scenario> story = matrix::story_of(*lock, trouble->trouble, options.fenced, options.watches);
+  std::optional<Scenario> story = matrix::story_of(*lock, trouble->trouble, options.fenced, options.watches, command);
   if (!story) return refuse(console, "matrix", fmt::format("--show: {} has no replica to fail over to", lock->name));
   if (!options.save.empty()) {
     std::optional<std::string> failed = check_outputs({{"--save", options.save, FileKind::scenario}});
@@ -105,10 +104,10 @@ int show(const Options& options, const Console& console) {
 
 int matrix_command(const Options& options, const CommandContext& context) {
   const Console& console = context.console;
-  if (!options.show.empty()) return show(options, console);
+  if (!options.show.empty()) return show(options, context.lock_command(), console);
   LockFinder find_lock(options);
   std::vector<const Algorithm*> locks;
-  if (!lock_command().empty()) locks.push_back(find_lock(command_algorithm));
+  if (context.lock_command()) locks.push_back(find_lock(command_algorithm));
   for (const std::string& name : options.locks) {
     locks.push_back(find_lock(name));
     if (locks.back() == nullptr) return refuse(console, "matrix", "there is no lock \"" + name + "\": see lockstep list algorithms");
@@ -124,7 +123,8 @@ int matrix_command(const Options& options, const CommandContext& context) {
                                              .jobs = options.jobs,
                                              .progress = [&](std::size_t done, std::size_t total) { progress.show(done, total, ""); },
                                              .is_interrupted = context.is_interrupted,
-                                             .watches = options.watches});
+                                             .watches = options.watches,
+                                             .lock_command = context.lock_command()});
   progress.clear();
   if (!cells) {
     console.err << "interrupted\n";
@@ -153,7 +153,7 @@ int matrix_command(const Options& options, const CommandContext& context) {
               << "Each cell is the worst found over the fault's program points and lengths, in " << runs << " runs in all.\n";
   console.out << "\nThe run behind a cell: " << program_name() << " matrix --show "
               << shell_word(cells->front().lock + "/holder-pause")
-              << lock_command_flag() << (options.majority ? " --majority" : "")
+              << lock_command_flag(context.lock_command()) << (options.majority ? " --majority" : "")
               << (options.fenced ? " --fenced" : "") << (options.watches ? " --watch" : "") << "\n";
   return as_expected;
 }

@@ -125,7 +125,7 @@ struct Work {
     if (add_many_runs != nullptr)
       add_many_runs(finished.summary, scenario, {has_experiment(i) ? unchanged[i] : Json(), changes, options, jobs_each, is_interrupted, progress});
     if (lacks_expected_violation(finished.summary, changes))
-      if (const ReadResult read = read_scenario_json(unchanged[i], scenario.file, directory_of(scenario.file)); read.scenario)
+      if (const ReadResult read = read_scenario_json(unchanged[i], scenario.file, directory_of(scenario.file), scenario.lock_command); read.scenario)
         excuse_removed_violations(finished.summary, scenario, run, *read.scenario);
     finished.summary.rules = rules;
     finished.summary.wall_s = stopwatch.seconds();
@@ -144,9 +144,9 @@ class Hint {
     interest_ = interest;
     file_ = shell_word(summary.file.starts_with('-') ? "./" + summary.file : summary.file);
   }
-  std::string page() const { return fmt::format("Full report: {} run {}{}\n", program_name(), file_, lock_command_flag()); }
-  std::string picture(const std::string& changes) const {
-    return fmt::format("Timeline:    {} export {}{}\n", program_name(), file_, changes + lock_command_flag());
+  std::string page(const std::string& flags) const { return fmt::format("Full report: {} run {}{}\n", program_name(), file_, flags); }
+  std::string picture(const std::string& flags) const {
+    return fmt::format("Timeline:    {} export {}{}\n", program_name(), file_, flags);
   }
 
  private:
@@ -158,12 +158,13 @@ class Hint {
 class Printer {
  public:
   Printer(const RunCommandOptions& options, const Console& console, const std::vector<Scenario>& scenarios,
-          bool full_page, std::string changes)
+          bool full_page, const std::string& changes, std::string lock_flag)
       : options_(options),
         console_(console),
         full_page_(full_page),
-        changes_(std::move(changes)),
-        report_{.timing = options.timing, .is_changed = !changes_.empty()} {
+        lock_flag_(std::move(lock_flag)),
+        flags_(changes + lock_flag_),
+        report_{.timing = options.timing, .is_changed = !changes.empty()} {
     if (options.json || options.quiet || full_page) return;
     std::vector<VerdictTable::Entry> entries;
     for (const Scenario& scenario : scenarios) entries.push_back({scenario.name, scenario.title});
@@ -192,11 +193,11 @@ class Printer {
       console_.out << table_->row(summary) << "\n";
     } else if (full_page_ && !options_.quiet) {
       const std::string& path = options_.paths.front();
-      report_.arguments = shell_word(path.starts_with('-') ? "./" + path : path) + changes_ + lock_command_flag() +
+      report_.arguments = shell_word(path.starts_with('-') ? "./" + path : path) + flags_ +
                           (options_.run->seed.empty() ? "" : " --seed " + options_.run->seed);
       console_.out << full_report(brief_unless(options_.details, console_), summary, report_);
     }
-    if (!options_.annotations.empty()) console_.out << github_annotations(summary, changes_);
+    if (!options_.annotations.empty()) console_.out << github_annotations(summary, flags_);
     console_.out.flush();
     if (!options_.junit.empty()) summaries_.push_back(summary);
   }
@@ -214,18 +215,20 @@ class Printer {
       console_.out << fmt::format("{} {} caveats, on which --strict fails.\n", with_caveats_, with_caveats_ == 1 ? "has" : "have");
     if (can_declare_) console_.out << how_to_declare << "\n";
     if (options_.timing) console_.out << fmt::format("Took {:.3f} s of real time, {} at once.\n", wall_s, jobs);
-    if (!results_.empty()) console_.out << hint_.page() << hint_.picture(changes_);
+    if (!results_.empty()) console_.out << hint_.page(lock_flag_) << hint_.picture(flags_);
   }
 
   analysis::TestResult worst() const { return *std::max_element(results_.begin(), results_.end()); }
   std::size_t printed() const { return results_.size(); }
   const std::vector<Summary>& summaries() const { return summaries_; }
+  /// What a command needs to repeat these runs: --with and --lock-command.
+  const std::string& flags() const { return flags_; }
 
  private:
   const RunCommandOptions& options_;
   const Console& console_;
   bool full_page_;
-  std::string changes_;
+  std::string lock_flag_, flags_;
   ReportOptions report_;
   std::optional<VerdictTable> table_;
   std::vector<std::string> failures_, caveats_;
@@ -285,7 +288,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
   std::vector<FileError> errors;
   for (const std::string& problem : found.problems) errors.push_back({"", problem});
   const auto work = std::make_shared<Work>();
-  std::optional<std::vector<Scenario>> scenarios = read_scenarios(found.files, console, parsed.changes, &errors, &work->unchanged);
+  std::optional<std::vector<Scenario>> scenarios = read_scenarios(found.files, console, context.lock_command(), parsed.changes, &errors, &work->unchanged);
   if (const auto problem = problem_with_outputs(options)) return refuse(console, "run", *problem);
   if (!errors.empty()) {
     report_to_ci(options, console, {}, "", errors, found.files);
@@ -319,8 +322,8 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
   work->is_json = options.json;
   work->finds_cause = full_page && !options.json && !options.quiet;
   if (work->finds_cause && std::filesystem::is_regular_file(found.files.front(), error))  // a pipe is read only once
-    work->values = read_changed_values(found.files.front(), parsed.changes, console);
-  Printer printer(options, console, *scenarios, full_page, parsed.options.changes);
+    work->values = read_changed_values(found.files.front(), parsed.changes, context.lock_command(), console);
+  Printer printer(options, console, *scenarios, full_page, parsed.options.changes, lock_command_flag(context.lock_command()));
   work->scenarios = std::move(*scenarios);
   const std::size_t count = work->scenarios.size();
   const auto length_s = static_cast<std::size_t>(work->scenarios.front().duration / 1s);
@@ -348,7 +351,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
         },
         {.progress = show_progress, .is_interrupted = context.is_interrupted});
   } catch (const StoppedScenario& stopped) {
-    report_to_ci(options, console, printer.summaries(), parsed.options.changes, {{stopped.file, stopped.what()}},
+    report_to_ci(options, console, printer.summaries(), printer.flags(), {{stopped.file, stopped.what()}},
                  {found.files.begin() + static_cast<std::ptrdiff_t>(printer.printed()), found.files.end()});
     throw;
   }
@@ -362,7 +365,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
   printer.finish(stopwatch.seconds(), std::min(jobs, count));
   const std::optional<std::string> unsaved = work->format ? write_output(options.trace, kind_of(*work->format), exported) : std::nullopt;
   if (unsaved) refuse(console, "run", *unsaved);
-  if (!report_to_ci(options, console, printer.summaries(), parsed.options.changes) || unsaved) return bad_input;
+  if (!report_to_ci(options, console, printer.summaries(), printer.flags()) || unsaved) return bad_input;
   // A scenario that is left out for its name is a caveat of the folder.
   return options.strict && !found.warnings.empty() ? expectation_failed : status_of(printer.worst());
 }

@@ -36,7 +36,8 @@ std::string shrunk_page(const Console& console, const Shrunk& shrunk, const Fail
   for (const SettingLine& line : lines) page.hanging(fmt::format("{:<8} ", line.name), line.text);
   page.raw("");
   page.raw(out.empty() ? "To save it: add --out FILE.json"
-                       : "Saved. Next: " + program_name() + " explain " + shell_word(out) + lock_command_flag());
+                       : "Saved. Next: " + program_name() + " explain " + shell_word(out) +
+                             lock_command_flag(shrunk.scenario.lock_command));
   return page.take();
 }
 

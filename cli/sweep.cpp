@@ -142,6 +142,7 @@ std::optional<SweepRequest> read_request(const SweepOptions& options, const Comm
   const ParsedRunOptions parsed = parse(*options.run);
   if (!parsed.error.empty()) return refuse(parsed.error);
   plan.until = parsed.options.until;
+  plan.lock_command = context.lock_command();
   plan.changes = parsed.changes;
   if (parsed.options.seed) plan.changes.push_back({"/seed", *parsed.options.seed});
 
@@ -190,7 +191,7 @@ PlannedExperiment plan_file(const std::string& file, ReadValues values, SweepPla
   plan.file = file;
   plan.base_directory = directory_of(file);
   for (const Change& change : plan.changes)
-    if (std::optional<Problem> problem = values.json ? make_change(change, *values.json) : std::nullopt)
+    if (std::optional<Problem> problem = values.json ? make_change(change, *values.json, plan.lock_command) : std::nullopt)
       values.problems.push_back(*problem);
   if (!values.problems.empty()) return {plan, {}, {format_problems(file, values.problems)}};
   plan.scenario = std::move(*values.json);
@@ -346,7 +347,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   if (ranks) console.colour = false;  // mpirun shows every rank a terminal, whatever is behind it
   if (ranks && !ranks->is_first()) {
     const std::optional<std::uint64_t> asked = parse_whole_number(options.jobs);
-    return ranks->help(static_cast<std::size_t>(std::clamp<std::uint64_t>(asked.value_or(jobs), 1, 1024))) ? as_expected
+    return ranks->help(static_cast<std::size_t>(std::clamp<std::uint64_t>(asked.value_or(jobs), 1, 1024)), context.lock_command()) ? as_expected
                                                                                                            : bad_input;
   }
   const std::optional<SweepRequest> request = read_request(options, context, jobs);
@@ -367,9 +368,9 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   std::vector<PlannedExperiment> plans;
   bool is_valid = true;
   for (const std::string& file : found.files) {
-    ReadValues values = read_values_of_file(file);
+    ReadValues values = read_values_of_file(file, context.lock_command());
     // An invalid scenario may be an experiment with a misspelt key.
-    if (is_folder && values.json && !has_experiment(*values.json) && read_scenario_file(file).scenario) continue;
+    if (is_folder && values.json && !has_experiment(*values.json) && read_scenario_file(file, context.lock_command()).scenario) continue;
     plans.push_back(plan_file(file, std::move(values), request->plan, !options.runs.empty(), journal));
     std::string problems;
     for (const std::string& problem : plans.back().problems) problems += (problem.starts_with("--") ? "lockstep sweep: " : "") + problem;

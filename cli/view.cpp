@@ -7,7 +7,6 @@
 #include <ostream>
 #include <utility>
 
-#include "algorithms/command/child/lock_command.hpp"
 #include "lab/platform/system.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/scenario_files.hpp"
@@ -27,7 +26,7 @@ int become_viewer(const CommandContext& context, std::string_view command, std::
                                                 "A clone builds it on first use.\nWithout it: {}",
                                                 is_installed() ? "in this package" : "built", instead));
   arguments.insert(arguments.begin(), viewer.string());
-  if (!lock_command().empty()) arguments.push_back("--lock-command=" + lock_command());
+  if (context.lock_command()) arguments.push_back("--lock-command=" + context.lock_command().text());
   console.out.flush();
   return refuse(console, command, fmt::format("cannot start {}: {}", viewer.string(), platform::replace_process(arguments)));
 }

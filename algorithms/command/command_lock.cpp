@@ -18,7 +18,7 @@ std::string host_name(std::size_t node) { return fmt::format("n{}", node + 1); }
 void CommandLock::begin(Client& client, LeaseHolder& holder) {
   client_ = &client;
   holder_ = &holder;
-  process_ = LockProcess::of_this_thread();
+  process_ = of_run_->get();
   number_ = process_->add_client(client.name());
   sockets_.emplace(client, static_cast<Sockets::Owner&>(*this));
   timer_.emplace(client.strand(), [this] {

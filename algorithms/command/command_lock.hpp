@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "algorithms/command/alarm.hpp"
-#include "algorithms/command/child/lock_command.hpp"
+#include "algorithms/command/child/lock_process.hpp"
 #include "algorithms/command/child/protocol.hpp"
 #include "algorithms/command/sockets.hpp"
 #include "algorithms/user/held_leases.hpp"
@@ -17,7 +17,8 @@ namespace lockstep {
 
 class CommandLock final : public Lock, private Sockets::Owner {
  public:
-  CommandLock(const LockOptions& options, const LockPlace& place) : options_(options), nodes_(place.nodes) {}
+  CommandLock(const LockOptions& options, const LockPlace& place, std::shared_ptr<ProcessOfRun> of_run)
+      : options_(options), nodes_(place.nodes), of_run_(std::move(of_run)) {}
 
   void begin(Client& client, LeaseHolder& holder) override;
   Task<AcquireResult> acquire(Client& client, Resource resource) override;
@@ -50,6 +51,7 @@ class CommandLock final : public Lock, private Sockets::Owner {
 
   const LockOptions& options_;
   const std::vector<NodeId>& nodes_;
+  std::shared_ptr<ProcessOfRun> of_run_;
   Client* client_ = nullptr;
   LeaseHolder* holder_ = nullptr;
   std::shared_ptr<LockProcess> process_;

@@ -10,6 +10,8 @@
 
 namespace lockstep {
 
+class LockCommand;
+
 /// The `own` options of the Lua rows.
 struct LuaSource {
   std::string name;  ///< in messages: that of its file
@@ -45,5 +47,7 @@ bool is_redis_command(std::string_view name);
 
 /// The row of the lock of --lock-command.
 inline constexpr std::string_view command_algorithm = "command";
+/// That row makes no lock by itself. This copy does, with `command`, for the clients of one run.
+Algorithm row_for_one_run(Algorithm command_row, const LockCommand& command);
 
 }  // namespace lockstep

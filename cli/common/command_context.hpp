@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -33,6 +34,10 @@ struct CommandContext {
   /// A run as a PNG file. Only a program that has letters as pixels can do that: the viewer.
   std::function<std::string(const Scenario&, const Run&, picture::Occasion)> draw_png = nullptr;
   std::vector<std::string> arguments{};  ///< of the program, for a command that another program carries out
+  /// Of --lock-command. Commands copy their context before the command line is parsed, so the copies share this.
+  std::shared_ptr<LockCommand> parsed_lock_command = std::make_shared<LockCommand>();
+
+  const LockCommand& lock_command() const { return *parsed_lock_command; }
 };
 
 }  // namespace lockstep

@@ -4,7 +4,6 @@
 #include <optional>
 #include <ostream>
 
-#include "algorithms/command/child/lock_command.hpp"
 #include "lab/input/input_log.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/help_formatter.hpp"
@@ -37,10 +36,10 @@ constexpr const char* program_examples =
 constexpr const char* about_tests = "\n`./lockstep test`, in the source folder, builds and runs the tests.";
 
 /// To every command that reads and runs scenarios.
-void add_lock_command(CLI::App& command) {
+void add_lock_command(CLI::App& command, LockCommand& given) {
   for (const char* other : {"choose", "list", "schema", "merge", "grade", "course", "generate", "application"})
     if (command.get_name() == other) return;
-  command.add_option_function<std::string>("--lock-command", set_lock_command,
+  command.add_option_function<std::string>("--lock-command", [&given](const std::string& text) { given = LockCommand(text); },
                                            command.get_name() == "confirm"
                                                ? "The real lock: a lock file, such as 'node my-lock.js', or a worker"
                                                : "Use a real Redis client library as the lock, such as 'node my-lock.js'")
@@ -76,7 +75,7 @@ struct Commands {
       const std::size_t before = app.get_subcommands(nullptr).size();
       Action action = add(app, context);
       actions.emplace_back(app.get_subcommands(nullptr).at(before), std::move(action));
-      add_lock_command(*actions.back().first);
+      add_lock_command(*actions.back().first, *context.parsed_lock_command);
       assign_group(*actions.back().first);
     }
   }

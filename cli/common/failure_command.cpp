@@ -50,9 +50,10 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
   if (!arguments.check.empty() && !names_check_or_mechanism(arguments.check))
     complain(fmt::format("--check: expected a mechanism or one of the checks {}; found {}",
                          fmt::join(check_names(~CheckSet()), ", "), quote(arguments.check)));
-  const std::optional<Json> source = file ? read_changed_values(*file, parsed.changes, console) : std::nullopt;
+  const std::optional<Json> source =
+      file ? read_changed_values(*file, parsed.changes, context.lock_command(), console) : std::nullopt;
   if (!source) return bad_input;
-  ReadResult read = read_scenario_json(*source, *file, directory_of(*file));
+  ReadResult read = read_scenario_json(*source, *file, directory_of(*file), context.lock_command());
   if (!read.scenario) console.err << format_problems(*file, read.problems);
   if (const auto problem = check_outputs({{"--out", arguments.out, arguments.out_kind}})) complain(*problem);
   if (!read.scenario || is_bad) return bad_input;
@@ -60,7 +61,7 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
   Scenario& scenario = *read.scenario;
   scenario.seed = parsed.options.seed.value_or(scenario.seed);
   const std::string input = shell_word(arguments.path.starts_with('-') ? "./" + arguments.path : arguments.path) +
-                            parsed.options.changes + lock_command_flag() +
+                            parsed.options.changes + lock_command_flag(scenario.lock_command) +
                             (parsed.options.seed ? fmt::format(" --seed {}", scenario.seed) : "");
   const Run done = run(scenario);
   const std::vector<Failure> failures = failures_in(done);

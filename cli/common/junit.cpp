@@ -15,7 +15,7 @@ namespace lockstep {
 std::string replay_command_of(const Summary& summary, const std::string& changes) {
   // A seed would leave out the experiment.
   const bool has_experiment = std::any_of(summary.expectations.begin(), summary.expectations.end(), [](const auto& one) { return !one.points.empty(); });
-  return program_name() + fmt::format(" run {}{}{}{}", shell_word(summary.file), changes + lock_command_flag(),
+  return program_name() + fmt::format(" run {}{}{}{}", shell_word(summary.file), changes,
                                       has_experiment ? "" : fmt::format(" --seed {}", summary.seed), summary.rules.is_strict ? " --strict" : "");
 }
 

@@ -10,7 +10,7 @@
 
 namespace lockstep {
 
-/// `changes` are the options that a command to replay needs besides the seed. Real time is in it only `with_times`.
+/// `changes` are the options that a command to replay needs besides the seed, with --lock-command. Real time is in it only `with_times`.
 /// If `errors` ended the command, the other files of `unfinished` are skipped tests.
 std::string junit_xml(const std::vector<Summary>& summaries, const std::string& changes, bool with_times,
                       const std::vector<FileError>& errors = {}, const std::vector<std::string>& unfinished = {});

@@ -13,7 +13,7 @@ namespace lockstep {
 
 /// The default scenario for this Lua file, or for the lock of --lock-command if `path` is empty. Nothing: the problems
 /// have been printed.
-std::optional<Scenario> read_scenario_for_lock(const std::string& path, const Console& console,
-                                               const std::vector<Change>& changes);
+std::optional<Scenario> read_scenario_for_lock(const std::string& path, const LockCommand& command,
+                                               const Console& console, const std::vector<Change>& changes);
 
 }  // namespace lockstep

@@ -77,12 +77,13 @@ bool may_be_scenario(const std::string& file) {
   return scanning::stripped(text).starts_with('{') || text.starts_with("//");
 }
 
-ReadValues values_after_changes(const std::string& file, const std::vector<Change>& changes, std::vector<Json>* unchanged = nullptr) {
-  ReadValues values = read_values_of_file(file);
+ReadValues values_after_changes(const std::string& file, const std::vector<Change>& changes, const LockCommand& command,
+                                std::vector<Json>* unchanged = nullptr) {
+  ReadValues values = read_values_of_file(file, command);
   if (unchanged != nullptr) unchanged->push_back(values.json.value_or(Json()));
   for (const Change& change : changes) {
     if (!values.json) break;
-    if (std::optional<Problem> problem = make_change(change, *values.json)) values.problems.push_back(*problem);
+    if (std::optional<Problem> problem = make_change(change, *values.json, command)) values.problems.push_back(*problem);
   }
   return values;
 }
@@ -132,24 +133,24 @@ FoundFiles find_scenarios(const std::vector<std::string>& paths, const std::stri
 }
 
 std::optional<Json> read_changed_values(const std::string& file, const std::vector<Change>& changes,
-                                        const Console& console) {
-  ReadValues values = values_after_changes(file, changes);
+                                        const LockCommand& command, const Console& console) {
+  ReadValues values = values_after_changes(file, changes, command);
   if (values.problems.empty()) return std::move(values.json);
   console.err << format_problems(file, values.problems);
   return std::nullopt;
 }
 
 std::optional<std::vector<Scenario>> read_scenarios(const std::vector<std::string>& files, const Console& console,
-                                                    const std::vector<Change>& changes, std::vector<FileError>* errors,
-                                                    std::vector<Json>* unchanged) {
+                                                    const LockCommand& command, const std::vector<Change>& changes,
+                                                    std::vector<FileError>* errors, std::vector<Json>* unchanged) {
   std::vector<Scenario> scenarios;
   bool all_sound = true;
   for (const std::string& file : files) {
     ReadResult result;
     if (changes.empty() && unchanged == nullptr) {
-      result = read_scenario_file(file);
-    } else if (ReadValues values = values_after_changes(file, changes, unchanged); values.problems.empty()) {
-      result = read_scenario_json(*values.json, file, directory_of(file));
+      result = read_scenario_file(file, command);
+    } else if (ReadValues values = values_after_changes(file, changes, command, unchanged); values.problems.empty()) {
+      result = read_scenario_json(*values.json, file, directory_of(file), command);
     } else {
       result.problems = std::move(values.problems);
     }
@@ -184,7 +185,7 @@ std::optional<Scenario> read_one_scenario(const std::string& path, const Command
                                           const std::vector<Change>& changes) {
   const std::optional<std::string> file = find_one_scenario(path, context);
   if (!file) return std::nullopt;
-  std::optional<std::vector<Scenario>> scenarios = read_scenarios({*file}, context.console, changes);
+  std::optional<std::vector<Scenario>> scenarios = read_scenarios({*file}, context.console, context.lock_command(), changes);
   if (!scenarios) return std::nullopt;
   return std::move(scenarios->front());
 }

@@ -37,7 +37,7 @@ struct FileError {
 /// `changes` are made to each of them before it is read. `errors` gets what was printed, and `unchanged` each file's
 /// values before the changes.
 std::optional<std::vector<Scenario>> read_scenarios(const std::vector<std::string>& files, const Console& console,
-                                                    const std::vector<Change>& changes = {},
+                                                    const LockCommand& command, const std::vector<Change>& changes = {},
                                                     std::vector<FileError>* errors = nullptr,
                                                     std::vector<Json>* unchanged = nullptr);
 
@@ -50,6 +50,6 @@ std::optional<std::string> find_one_scenario(const std::string& path, const Comm
 
 /// A scenario's values with `changes` made. Prints every problem and returns nothing if there is any.
 std::optional<Json> read_changed_values(const std::string& file, const std::vector<Change>& changes,
-                                        const Console& console);
+                                        const LockCommand& command, const Console& console);
 
 }  // namespace lockstep

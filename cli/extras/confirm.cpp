@@ -6,7 +6,6 @@
 #include <cstdlib>
 
 #include "algorithms/command/child/child_process.hpp"
-#include "algorithms/command/child/lock_command.hpp"
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "cli/common/run_options.hpp"
@@ -64,7 +63,7 @@ class ProgressLine {
 /// may be waiting for a compiler. Whatever it has started goes with it.
 class Preparation {
  public:
-  explicit Preparation(const TemporaryFolder& folder) {
+  Preparation(const TemporaryFolder& folder, LockCommand command) : command_(std::move(command)) {
     setenv("TMPDIR", folder.make("workers", false).c_str(), 1);
     struct sigaction plain {};
     plain.sa_handler = SIG_DFL;
@@ -74,12 +73,13 @@ class Preparation {
   Preparation(const Preparation&) = delete;
   Preparation& operator=(const Preparation&) = delete;
   ~Preparation() {
-    set_lock_command(lock_command());  // ends the children
+    command_.reset();
     sigaction(SIGINT, &on_interrupt_, nullptr);
     sigaction(SIGTERM, &on_termination_, nullptr);
   }
 
  private:
+  LockCommand command_;
   struct sigaction on_interrupt_ {
   }, on_termination_{};
 };
@@ -92,9 +92,8 @@ bool is_lock_file(const std::string& command) {
 
 /// A port of a library stays the simulated lock. In place of a recipe on Redis, a lock file is simulated itself.
 std::optional<Scenario> read_with_lock(const std::string& file, const std::vector<Change>& changes,
-                                       const std::string& command, const Console& console) {
-  set_lock_command("");
-  const std::optional<Json> values = read_changed_values(file, changes, console);
+                                       const LockCommand& command, const Console& console) {
+  const std::optional<Json> values = read_changed_values(file, changes, {}, console);
   if (!values) return std::nullopt;
   const auto text_at = [&values](const char* pointer) {
     const Json::json_pointer place(pointer);
@@ -106,11 +105,10 @@ std::optional<Scenario> read_with_lock(const std::string& file, const std::vecto
     ReadResult read = read_scenario_json(*values, file, directory_of(file));
     if (!read.scenario) console.err << format_problems(file, read.problems);
     if (!read.scenario || !runs_on_redis(*read.scenario) || !obstacles_in(*read.scenario).empty()) return read.scenario;
-    simulates_command = find_algorithm(read.scenario->algorithm.name)->version.empty() && is_lock_file(command);
+    simulates_command = find_algorithm(read.scenario->algorithm.name)->version.empty() && is_lock_file(command.text());
     if (!simulates_command) return read.scenario;
   }
-  set_lock_command(command);
-  std::optional<std::vector<Scenario>> read = read_scenarios({file}, console, changes);
+  std::optional<std::vector<Scenario>> read = read_scenarios({file}, console, command, changes);
   return read ? std::optional(std::move(read->front())) : std::nullopt;
 }
 
@@ -207,7 +205,7 @@ int confirm_plan(const ConfirmArguments& arguments, const Plan& plan, const std:
     };
     unsaved = save(arguments.out, plan, confirmation.typical().real.run);
     view_command = fmt::format("{} view {} --real {}{}", program_name(), word(saved_files.front()),
-                               word(saved_files.back()), lock_command_flag());
+                               word(saved_files.back()), lock_command_flag(plan.scenario.lock_command));
   }
   console.out << (arguments.wants_json ? confirmation_json(plan, confirmation, changes) + '\n'
                                        : confirmation_page(brief_unless(arguments.details, console), plan, confirmation,
@@ -222,9 +220,9 @@ int confirm_command(const ConfirmArguments& arguments, const CommandContext& con
   if (application::is_saved_failure(arguments.path)) {
     if (arguments.wants_json || !arguments.server.empty() || !arguments.out.empty())
       return refuse(console, "confirm", "--json, --server and --out do not apply to an application test's failure");
-    return confirm_saved_failure(arguments.path, lock_command(), console);
+    return confirm_saved_failure(arguments.path, context.lock_command().text(), console);
   }
-  Plan plan{{}, {}, {}, lock_command(), "", context.program_folder};
+  Plan plan{{}, {}, {}, context.lock_command().text(), "", context.program_folder};
   std::vector<std::string> problems;
   const ParsedRunOptions parsed = parse(*arguments.run);
   if (!parsed.error.empty()) problems.push_back(parsed.error);
@@ -238,9 +236,9 @@ int confirm_command(const ConfirmArguments& arguments, const CommandContext& con
         "adapters/workers/redisson");
   const std::optional<std::string> file = find_one_scenario(arguments.path, context);
   const TemporaryFolder folder;
-  std::optional<Preparation> preparation(std::in_place, folder);
+  std::optional<Preparation> preparation(std::in_place, folder, context.lock_command());
   std::optional<Scenario> scenario;
-  if (file && !plan.command.empty()) scenario = read_with_lock(*file, parsed.changes, plan.command, console);
+  if (file && !plan.command.empty()) scenario = read_with_lock(*file, parsed.changes, context.lock_command(), console);
   if (!arguments.out.empty())
     if (const std::optional<std::string> problem = obstacle_to_saving(arguments.out)) problems.push_back(*problem);
   if (scenario) {

@@ -67,7 +67,7 @@ int run_export(const std::vector<std::string>& arguments, const char* called_as)
 /// False: it has said what is wrong.
 bool read_real_run(const std::string& path, lockstep::viz::ScreenshotOptions& shot) {
   using namespace lockstep;
-  const auto scenarios = read_scenarios({shot.scenario}, standard_console());
+  const auto scenarios = read_scenarios({shot.scenario}, standard_console(), shot.lock_command);
   if (!scenarios) return false;
   real::ReadRun read = real::read_run_file(path, scenarios->front());
   if (!read.run) {
@@ -131,7 +131,7 @@ int run_viewer(Options& options, const char* called_as) {
   if (!shot.changes.empty()) {
     if (shot.scenario.empty() || is_link || !shot.view.empty() || !options.real.empty())
       return refuse("--variant, --with and --seed need a scenario file, and no link, view file or real run");
-    if (!lockstep::read_scenarios({shot.scenario}, lockstep::standard_console(), shot.changes)) return 2;
+    if (!lockstep::read_scenarios({shot.scenario}, lockstep::standard_console(), shot.lock_command, shot.changes)) return 2;
   }
   if (!options.real.empty()) {
     if (shot.scenario.empty() || is_link || !shot.view.empty())
@@ -163,6 +163,7 @@ int run_viewer(Options& options, const char* called_as) {
   window.view = shot.view;
   window.at = shot.at;
   window.real = shot.real;
+  window.lock_command = shot.lock_command;
   window.font = shot.font;
   window.theme = shot.theme;
   window.catalogue = shot.catalogue;
@@ -216,7 +217,7 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
   app.add_option("--font", options.shot.font, "A font file to use instead of Inter")->type_name("FILE");
   app.add_option("--gui-script", options.shot.script, "Play named actions and gestures from a file, without a window")
       ->type_name("FILE");
-  app.add_option_function<std::string>("--lock-command", lockstep::set_lock_command,
+  app.add_option_function<std::string>("--lock-command", [&options](const std::string& text) { options.shot.lock_command = lockstep::LockCommand(text); },
                                        "Use a real Redis client library as the lock")
       ->type_name("COMMAND");
   app.add_flag("--key-table", options.key_table, "Print all keys and gestures as a Markdown table and exit");

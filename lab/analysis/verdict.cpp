@@ -181,8 +181,9 @@ Verdict verdict_of(const Scenario& scenario, const Run& run) {
   for (Caveat& caveat : unfinished_in(scenario, run, observed)) verdict.caveats.push_back(std::move(caveat.text));
 
   // With the history, it names the cause of a stuck lock, which needs all events.
-  const std::string stuck_title(run.trace.observed().everything() ? stuck_lock_title(run.trace, run.history, run.violations)
-                                                                  : title_of(Check::stuck_lock));
+  const std::string stuck_title(run.trace.observed().everything()
+                                    ? stuck_lock_title(run.trace, run.history, run.violations)
+                                    : title_of(Check::stuck_lock));
   Conclusion conclusion = conclusion_of(run.trace, run.violations, stuck_title, verdict.caveats);
   verdict.conclusion = std::move(conclusion.formal);
   verdict.brief_conclusion = std::move(conclusion.brief);

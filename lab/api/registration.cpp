@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "algorithms/command/child/lock_command.hpp"
 #include "algorithms/redis/common.hpp"
 #include "algorithms/registry.hpp"
 #include "lab/api/source.hpp"
@@ -130,8 +129,9 @@ void register_check(const std::string& name, const std::string& description, Che
 }
 
 void unregister_checks() {
+  const bool keeps_client_crash = has_client_crash_check();  // it is not the user's
   remove_user_checks();
-  if (!lock_command().empty()) add_client_crash_check();
+  if (keeps_client_crash) add_client_crash_check();
 }
 
 }  // namespace lockstep

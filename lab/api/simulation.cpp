@@ -88,7 +88,7 @@ void api::reject(const std::vector<std::string>& problems) {
 }
 
 Simulation::Simulation(Source source) {
-  ReadResult read = read_scenario_json(source.json, source.file, source.base_directory);
+  ReadResult read = read_scenario_json(source.json, source.file, source.base_directory, source.lock_command);
   if (!read.scenario) reject_scenario(source.file, read.problems);
   if (source.changes.empty()) source.unchanged = source.json;
   source.scenario = std::move(*read.scenario);
@@ -96,8 +96,9 @@ Simulation::Simulation(Source source) {
 }
 
 Simulation::Simulation(const Scenario& scenario)
-    : Simulation(Source{.json = json_of_struct(scenario), .file = scenario.file.empty() ? "scenario" : scenario.file}) {
-}
+    : Simulation(Source{.json = json_of_struct(scenario),
+                        .file = scenario.file.empty() ? "scenario" : scenario.file,
+                        .lock_command = scenario.lock_command}) {}
 
 Simulation Simulation::load(const std::string& path, const std::string& catalogue) {
   std::optional<std::string> file = path;
@@ -123,7 +124,7 @@ Simulation Simulation::with(std::string_view change) const {
   const ParsedChange parsed = parse_change(change);
   if (!parsed.change) throw InputError("with: " + parsed.error);
   Source changed = *source_;
-  if (const std::optional<Problem> problem = make_change(*parsed.change, changed.json))
+  if (const std::optional<Problem> problem = make_change(*parsed.change, changed.json, changed.lock_command))
     reject_scenario(changed.file, {*problem});
   changed.changes.push_back(*parsed.change);
   return Simulation(std::move(changed));
@@ -142,8 +143,10 @@ RunResult Simulation::run(std::optional<std::uint64_t> seed) const {
                                .changes = source_->changes,
                                .jobs = default_jobs()});
   if (lacks_expected_violation(summary, source_->changes))
-    excuse_removed_violations(summary, scenario(), done,
-                              *read_scenario_json(source_->unchanged, source_->file, source_->base_directory).scenario);
+    excuse_removed_violations(
+        summary, scenario(), done,
+        *read_scenario_json(source_->unchanged, source_->file, source_->base_directory, source_->lock_command)
+             .scenario);
   const std::string blocked = summary.verdict.passed() ? api::no_progress_text(scenario()) : "";
   std::map<std::string, double> metrics;
   for (const Metric& metric : summary.numbers) metrics.emplace(metric.name, metric.number());

@@ -17,6 +17,7 @@ struct Simulation::Source {
   std::vector<Change> changes;
   Scenario scenario;  ///< read from `json`
   Json unchanged{};   ///< before the first of `changes`
+  LockCommand lock_command{};
 };
 
 namespace api {

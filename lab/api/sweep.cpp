@@ -39,7 +39,8 @@ SweepResult Simulation::sweep(const SweepSettings& settings) const {
                  .scenario = source_->json,
                  .changes = source_->changes,
                  .runs = settings.runs,
-                 .questions = settings.metrics};
+                 .questions = settings.metrics,
+                 .lock_command = source_->lock_command};
   std::vector<std::string> problems;
   if (settings.runs == 0 || settings.runs > runs_max)
     problems.push_back(fmt::format("runs: expected a number from 1 to {}, found {}", runs_max, settings.runs));

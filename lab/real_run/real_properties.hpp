@@ -1,4 +1,5 @@
-// What `lockstep confirm` states about the traces that it records. Their files leave it out, since it is the same in all.
+// What `lockstep confirm` states about the traces that it records. Their files leave it out, since it is the same in
+// all.
 #pragma once
 
 #include "sim/trace/properties.hpp"

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "algorithms/registry.hpp"
+#include "algorithms/user/user_locks.hpp"
 #include "sim/kernel/assert.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/frame_pool.hpp"
@@ -114,6 +115,7 @@ struct BuiltWorld::Parts {
   ByName<Resource> resources;
   // What the clients' programs and their locks refer to must outlive the world, which has their coroutines.
   std::map<std::vector<std::string>, LockPlace> places;  // by the nodes that a client knows; none: all
+  std::optional<Algorithm> command_row;
   std::unique_ptr<Installation> installation;
   std::vector<Job> jobs;
   std::unique_ptr<JobQueue> queue;
@@ -332,6 +334,10 @@ void BuiltWorld::Parts::add_clients() {
     const LockOptions& lock = scenario.algorithm_of(spec);
     const Algorithm* algorithm = substitutes.lock ? substitutes.lock(lock.name) : find_algorithm(lock.name);
     if (algorithm == nullptr) throw RunError("there is no lock \"" + lock.name + "\"");
+    if (lock.name == command_algorithm && !algorithm->factory) {
+      if (!command_row) command_row = row_for_one_run(*algorithm, scenario.lock_command);
+      algorithm = &*command_row;
+    }
     if (const ServerDeath death = server_death_of(scenario, spec, *algorithm); death != ServerDeath::unnoticed)
       world.network().tell_of_deaths(client.id(), death, spec.reconnect, spec.name);
     client.keep_connections_for(keeps_connection_for(spec, *algorithm));

@@ -8,7 +8,6 @@
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "sim/check/words.hpp"
-#include "algorithms/command/child/lock_command.hpp"
 #include "lab/scenario/cost/costs.hpp"
 #include "sim/kernel/assert.hpp"
 #include "sim/kernel/defect.hpp"
@@ -186,7 +185,7 @@ Run run(const Scenario& scenario, const RunOptions& options) {
   if (user_lock == nullptr) return simulate(scenario, options);
   const DefectsThrow defects_throw;  // a lock can violate a precondition of the simulator
   try {
-    if (user_lock->name == command_algorithm && is_first_use_of_lock_command())
+    if (user_lock->name == command_algorithm && scenario.lock_command.take_first_use())
       for (int repeat = 0; repeat < 2; ++repeat)
         simulate(scenario, {.seed = options.seed, .until = options.until, .events_max = options.events_max});
     return simulate(scenario, options, true);

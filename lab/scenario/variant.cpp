@@ -78,12 +78,12 @@ void remove_experiment(Json& scenario) {
     scenario.erase(key);
 }
 
-AppliedVariant apply_variant(const Json& variant, Json& scenario) {
+AppliedVariant apply_variant(const Json& variant, Json& scenario, const LockCommand& command) {
   AppliedVariant applied;
   const Json before = scenario;
   for (const auto& [pointer, value] : variant.items())
     if (pointer.starts_with('/'))
-      if (std::optional<Problem> problem = make_change({pointer, value}, scenario))
+      if (std::optional<Problem> problem = make_change({pointer, value}, scenario, command))
         applied.problems.push_back(std::move(*problem));
   // What the variant itself asks for stays, so that the reader refuses it if it is foreign.
   Json without = scenario;
@@ -97,7 +97,7 @@ AppliedVariant apply_variant(const Json& variant, Json& scenario) {
   return applied;
 }
 
-std::optional<Problem> select_variant(const std::string& name, Json& file) {
+std::optional<Problem> select_variant(const std::string& name, Json& file, const LockCommand& command) {
   const Json::json_pointer place("/experiment/variants");
   if (!file.contains(place) || !file[place].is_object())
     return Problem{"--variant", "", "this file has no variants", ""};
@@ -113,7 +113,7 @@ std::optional<Problem> select_variant(const std::string& name, Json& file) {
   }
   remove_experiment(file);
   file["title"] = file.contains("title") ? label_of(file["title"]) + ": " + name : name;
-  const std::vector<Problem> problems = apply_variant(variants[name], file).problems;
+  const std::vector<Problem> problems = apply_variant(variants[name], file, command).problems;
   return problems.empty() ? std::nullopt : std::optional(problems.front());
 }
 

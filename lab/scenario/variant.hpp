@@ -28,9 +28,9 @@ struct AppliedVariant {
   std::vector<Problem> problems;
 };
 /// Needs: `variant` is an object. Its keys that are no pointers are ignored.
-AppliedVariant apply_variant(const Json& variant, Json& scenario);
+AppliedVariant apply_variant(const Json& variant, Json& scenario, const LockCommand& command = {});
 
 /// Makes an ordinary scenario of a file with an experiment.
-std::optional<Problem> select_variant(const std::string& name, Json& file);
+std::optional<Problem> select_variant(const std::string& name, Json& file, const LockCommand& command = {});
 
 }  // namespace lockstep

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <set>
 
-#include "algorithms/command/child/lock_command.hpp"
 #include "lab/platform/system.hpp"
 #include "lab/scenario/format/json_cursor.hpp"
 #include "lab/input/units.hpp"
@@ -79,11 +78,11 @@ std::optional<Halves> halves_of(std::string_view text) {
 
 }  // namespace
 
-std::optional<Problem> make_change(const Change& change, Json& json) {
+std::optional<Problem> make_change(const Change& change, Json& json, const LockCommand& command) {
   const auto steps = steps_of(change.pointer);
   if (!steps) return Problem{change.pointer, "a JSON pointer", quote(change.pointer), ""};
-  if (change.pointer == variant_pointer) return select_variant(label_of(change.value), json);
-  if (!lock_command().empty() && (change.pointer == "/algorithm/lua" || change.pointer == "/algorithm/name"))
+  if (change.pointer == variant_pointer) return select_variant(label_of(change.value), json, command);
+  if (command && (change.pointer == "/algorithm/lua" || change.pointer == "/algorithm/name"))
     return Problem{change.pointer, "", "contradicts --lock-command, which is the lock", ""};
   if (change.pointer == "/algorithm/lua" && json.is_object() && !change.value.is_null()) {
     use_lua(json, change.value);
@@ -125,7 +124,7 @@ std::optional<Problem> make_change(const Change& change, Json& json) {
     here = pointer_to(here, step);
   }
   *at = change.value;
-  if (change.pointer == "/algorithm") use_lock_command(json);
+  if (change.pointer == "/algorithm") use_lock_command(json, command);
   return std::nullopt;
 }
 
@@ -159,7 +158,7 @@ ParsedVariation parse_variation(std::string_view text) {
   return {Variation{std::string(halves->pointer), std::move(list.values), std::string(text)}, ""};
 }
 
-std::string lock_command_flag() { return lock_command().empty() ? "" : " --lock-command " + shell_word(lock_command()); }
+std::string lock_command_flag(const LockCommand& command) { return command ? " --lock-command " + shell_word(command.text()) : ""; }
 
 std::string shell_word(std::string_view text) { return platform::shell_word(text); }
 

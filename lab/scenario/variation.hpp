@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "algorithms/command/child/lock_command.hpp"
 #include "lab/input/json_text.hpp"
 #include "lab/input/problem.hpp"
 
@@ -21,8 +22,8 @@ struct Change {
 
 /// Makes the change, or says why it cannot be made. Objects that are missing on the way are made, so that
 /// /network/loss can be set in a file without "network"; "algorithm": "redlock" becomes {"name": "redlock"} when one
-/// of its options is set, and "for": "15s" the distribution when /faults/0/for/exponential is.
-std::optional<Problem> make_change(const Change& change, Json& json);
+/// of its options is set, and "for": "15s" the distribution when /faults/0/for/exponential is. A `command` stays the lock.
+std::optional<Problem> make_change(const Change& change, Json& json, const LockCommand& command = {});
 
 /// "/algorithm/ttl=5s", as --with takes it.
 struct ParsedChange {
@@ -49,6 +50,6 @@ ParsedVariation parse_variation(std::string_view text);
 /// A word of a command line, in quotes where a shell needs them.
 std::string shell_word(std::string_view text);
 /// What a printed command needs to use the same lock: " --lock-command 'node my-lock.js'", or nothing.
-std::string lock_command_flag();
+std::string lock_command_flag(const LockCommand& command);
 
 }  // namespace lockstep

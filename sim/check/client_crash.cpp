@@ -1,5 +1,7 @@
 #include "sim/check/client_crash.hpp"
 
+#include <algorithm>
+
 #include "sim/check/user_checks.hpp"
 #include "sim/check/violation_text.hpp"
 #include "sim/check/words.hpp"
@@ -23,6 +25,12 @@ std::vector<Violation> find_client_crashes(const Trace& trace, const History& /*
 void add_client_crash_check() {
   add_user_check({std::string(client_crash_check), "client crash",
                   "the lock's code ended its process, as by an uncaught exception", find_client_crashes});
+}
+
+bool has_client_crash_check() {
+  const std::span<const std::size_t> checks = check_numbers();
+  return std::any_of(checks.begin(), checks.end(),
+                     [](std::size_t check) { return is_client_crash(static_cast<Check>(check)); });
 }
 
 }  // namespace lockstep

@@ -64,6 +64,18 @@ status 2 "$lockstep" run "$1" --with '/algorithm/command="touch marker"'
 [ ! -e marker ] || fail "a scenario has started a program"
 status 2 "$lockstep" run etcd-waiter --lock-command 'touch marker' --with /nodes/service=etcd
 
+# Commands that read a scenario again, or make one, pass the option on to those runs. No journal has it.
+with_lock() { status "$@" --lock-command 'sh lock.sh'; }
+with_lock 0 "$lockstep" shrink "$1"
+says out "It still violates"
+with_lock 0 "$lockstep" compare "$scenario" --with /network/one_way_delay=2ms --runs 2
+with_lock 0 "$lockstep" matrix --show command/calm
+with_lock 0 "$lockstep" run "$scenario" --with '/experiment={"runs":2,"variants":{"slow":{"/network/one_way_delay":"2ms"}}}'
+with_lock 0 "$lockstep" explore "$scenario" --faults pause@alice --max-faults 1 --timing fixed --shard 1/1 --journal search.journal
+! grep -q 'lock\.sh' search.journal || fail "the journal has the command in it"
+with_lock 1 "$lockstep" explore --merge search.journal
+rm search.journal
+
 # An adapter that isolates its clients gets fewer events for the same result.
 sed 's/"protocol":1/&,"isolated":true/' lock.sh >isolated.sh
 for lock in lock isolated; do

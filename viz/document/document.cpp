@@ -79,7 +79,7 @@ void note_outside_files(const Json& written, const std::string& file, Document& 
     if (std::find(known.begin(), known.end(), one) == known.end()) known.push_back(one);
 }
 
-Document read_document(const std::string& path) {
+Document read_document(const std::string& path, const LockCommand& command) {
   Document document;
   std::error_code error;
   const std::optional<std::string> bytes =
@@ -92,7 +92,7 @@ Document read_document(const std::string& path) {
   document.text = measuring::utf16_as_utf8(*bytes);
   document.values = values_in_text(*bytes);
   note_outside_files(document.values, path, document);
-  use_lock_command(document.values);
+  use_lock_command(document.values, command);
   embed_lua_files(document.values, directory_of(path));
   return document;
 }

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "algorithms/command/child/lock_command.hpp"
 #include "lab/input/json_text.hpp"
 
 namespace lockstep::viz {
@@ -28,6 +29,7 @@ struct Document {
   bool is_of_link = false;            ///< the edits of its view need no saving, since the link has them
   bool is_download = false;           ///< `saved` was offered to a browser, which does not tell whether it has taken it
   std::vector<std::string> accepted;  ///< warnings that the user has agreed to
+  LockCommand lock_command{};         ///< it has replaced the file's lock in `values`
 };
 
 struct FileContent {
@@ -46,7 +48,7 @@ struct WriteRequest {
 };
 
 /// Of a scenario file or a Lua lock. It has no path if the file is no regular one.
-Document read_document(const std::string& path);
+Document read_document(const std::string& path, const LockCommand& command = {});
 
 /// Adds those that the values of this file name, as they are now.
 void note_outside_files(const Json& written, const std::string& file, Document& document);

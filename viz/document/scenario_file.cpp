@@ -89,13 +89,14 @@ void name_lua_files(Json& values, const Document& document, bool replaces_source
   }
 }
 
-void warn_of_lost_references(const Json& written, const Json& values, WriteRequest& request) {
+void warn_of_lost_references(const Json& written, const Json& values, const LockCommand& command,
+                             WriteRequest& request) {
   const std::map<std::string, std::string> kept = file_references(values);
   for (const auto& reference : file_references(written))
     if (std::none_of(kept.begin(), kept.end(), [&](const auto& one) { return one.second == reference.second; }))
       request.warnings.push_back(fmt::format("It will no longer refer to {}.", reference.second));
   Json commanded = written;
-  use_lock_command(commanded);
+  use_lock_command(commanded, command);
   if (commanded != written) request.warnings.emplace_back("Its lock will be replaced by that of --lock-command.");
 }
 
@@ -144,7 +145,7 @@ WriteRequest scenario_request(const Document& document, const ScenarioToSave& sc
   request.files.push_back(
       {scenario.path, values == written ? document.text : in_style_of(document.text, file_text(values))});
   if (values == written) return request;
-  if (replaces_source) warn_of_lost_references(written, values, request);
+  if (replaces_source) warn_of_lost_references(written, values, document.lock_command, request);
   if (!has_json_comment(document.text)) return request;
   if (replaces_source)
     request.warnings.emplace_back("Its comments will be lost.");

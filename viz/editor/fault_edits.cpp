@@ -35,12 +35,12 @@ Duration within_run(const Json& scenario, Duration at) {
 
 /// A request takes so little time that any edit would shift it away from a fixed time. So a fault that strikes its
 /// client during one waits for that request. `others`: the scenario without the fault.
-Json bound_to_request(Json fault, const Json& others) {
+Json bound_to_request(Json fault, const Json& others, const LockCommand& command) {
   constexpr Duration request_max = 100ms;
   const FaultWord& word = *word_of_fault(fault);
   const Json target = fault[std::string(word.name)];
   const std::optional<Duration> at = duration_at(fault, "at");
-  const std::optional<Scenario> scenario = read_scenario_json(others, "scenario", "").scenario;
+  const std::optional<Scenario> scenario = read_scenario_json(others, "scenario", "", command).scenario;
   if (!at || !scenario || !target.is_string() || (word.kind != FaultKind::stop && word.kind != FaultKind::crash))
     return fault;
   Run seen;
@@ -63,8 +63,8 @@ Json bound_to_request(Json fault, const Json& others) {
   return fault;
 }
 
-Edit with_new_fault(Json scenario, const Json& placed) {
-  const Json fault = bound_to_request(placed, scenario);
+Edit with_new_fault(Json scenario, const Json& placed, const LockCommand& command = {}) {
+  const Json fault = bound_to_request(placed, scenario, command);
   return checked_edit(with_fault(std::move(scenario), fault), describe_fault(fault));
 }
 
@@ -104,11 +104,12 @@ Duration new_fault_length(const Json& scenario) {
   return snapped(run / 8, run / 20);
 }
 
-Edit with_fault_placed(Json scenario, std::string_view tool, const std::string& process, Duration at) {
+Edit with_fault_placed(Json scenario, std::string_view tool, const std::string& process, Duration at,
+                       const LockCommand& command) {
   const std::string time = format_duration(within_run(scenario, at));
   const std::string length = format_duration(new_fault_length(scenario));
   if (tool == "pause" || tool == "pause_vm" || tool == "crash" || tool == "power_loss")
-    return with_new_fault(std::move(scenario), {{"at", time}, {std::string(tool), process}, {"for", length}});
+    return with_new_fault(std::move(scenario), {{"at", time}, {std::string(tool), process}, {"for", length}}, command);
   if (tool == "isolate") return with_partition(std::move(scenario), {process}, {}, at);
   if (tool != "clock") return refused_edit("expected pause, pause_vm, crash, power_loss, clock or isolate");
   const std::string by = format_duration(duration_at(scenario["algorithm"], "ttl").value_or(run_length(scenario) / 3));
@@ -121,7 +122,8 @@ Edit with_partition(Json scenario, const std::vector<std::string>& one_side, con
   return with_new_fault(std::move(scenario), fault);
 }
 
-Edit with_fault_moved(Json scenario, std::size_t index, Duration at, const std::string& process) {
+Edit with_fault_moved(Json scenario, std::size_t index, Duration at, const std::string& process,
+                      const LockCommand& command) {
   if (!has_fault(scenario, index)) return refused_edit("there is no fault " + std::to_string(index));
   const std::string time = format_duration(within_run(scenario, at));
   Json& fault = scenario["faults"][index];
@@ -131,7 +133,7 @@ Edit with_fault_moved(Json scenario, std::size_t index, Duration at, const std::
   Json& target = fault[std::string(word_of_fault(fault)->name)];
   if (!process.empty() && target.is_string()) target = process;
   // An exercise may allow only another time.
-  if (!scenario.contains("exercise")) fault = bound_to_request(fault, without_fault(scenario, index));
+  if (!scenario.contains("exercise")) fault = bound_to_request(fault, without_fault(scenario, index), command);
   std::string note = describe_fault(fault);
   return checked_edit(std::move(scenario), std::move(note));
 }

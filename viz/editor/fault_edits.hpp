@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "algorithms/command/child/lock_command.hpp"
 #include "lab/report/picture/recording.hpp"
 #include "viz/editor/edit.hpp"
 
@@ -39,13 +40,15 @@ inline constexpr std::array<FaultTool, 6> fault_tools = {{
 
 /// How long a new fault lasts.
 Duration new_fault_length(const Json& scenario);
-Edit with_fault_placed(Json scenario, std::string_view tool, const std::string& process, Duration at);
+Edit with_fault_placed(Json scenario, std::string_view tool, const std::string& process, Duration at,
+                       const LockCommand& command = {});
 /// An empty `other_side` stands for everybody else.
 Edit with_partition(Json scenario, const std::vector<std::string>& one_side, const std::vector<std::string>& other_side,
                     Duration at);
 
 /// A trigger is replaced by that time. `process`, if not empty, becomes the target of a fault that has only one.
-Edit with_fault_moved(Json scenario, std::size_t index, Duration at, const std::string& process);
+Edit with_fault_moved(Json scenario, std::size_t index, Duration at, const std::string& process,
+                      const LockCommand& command = {});
 Edit with_fault_length(Json scenario, std::size_t index, Duration length);
 
 /// The nearest multiple of the largest power of ten that is at most `resolution`.

@@ -55,10 +55,11 @@ std::string link_in(const std::string& argument) {
 }
 
 /// `carried`: in the editor's form.
-static std::optional<Scenario> file_with_scenario(const Json& carried, const std::vector<std::string>& files) {
+static std::optional<Scenario> file_with_scenario(const Json& carried, const std::vector<std::string>& files,
+                                                  const LockCommand& command) {
   for (const std::string& file : files) {
     if (std::error_code error; !std::filesystem::is_regular_file(file, error)) continue;
-    std::optional<Scenario> scenario = read_scenario_file(file).scenario;
+    std::optional<Scenario> scenario = read_scenario_file(file, command).scenario;
     if (!scenario) continue;
     Json written = to_json(*scenario);
     written.erase("answer");
@@ -95,14 +96,15 @@ static OpenedLink open_edits(Json view, Scenario read, const Json& filed, const 
     if (std::string problem = prepare(*edited); !problem.empty()) return refused_view(std::move(problem));
     view[key] = view_patch(&written, *edited);
   }
-  std::optional<Scenario> source = file_with_scenario(written, sources);
+  std::optional<Scenario> source = file_with_scenario(written, sources, read.lock_command);
   const bool is_of_file = own.is_string() || source;
   if (source) read = std::move(*source);
   view["scenario"] = read.file;
   return {std::move(read), compact_text(view), "", filed, is_of_file};
 }
 
-OpenedLink open_link(std::string_view text, const std::string& catalogue, const std::string& puzzles) {
+OpenedLink open_link(std::string_view text, const std::string& catalogue, const std::string& puzzles,
+                     const LockCommand& command) {
   const auto refuse_files = [](const Json& scenario) {
     const std::string named = named_file_with_experiment(scenario);
     return named.empty() ? "" : named + " names a file, which a link cannot have";
@@ -114,15 +116,15 @@ OpenedLink open_link(std::string_view text, const std::string& catalogue, const 
       own.is_string() ? story_named(own.get<std::string>(), catalogue) : std::nullopt;
   if (own.is_string() && !file) return refused_view("the catalogue has no scenario " + quote(own.get<std::string>()));
   if (std::string problem = refuse_files(own); !problem.empty()) return refused_view(std::move(problem));
-  ReadResult read = file ? read_scenario_file(*file) : read_scenario_json(own, "link.json", "");
+  ReadResult read = file ? read_scenario_file(*file, command) : read_scenario_json(own, "link.json", "", command);
   if (!read.scenario) return refused_view("the link's scenario: " + first_problem(read.problems));
-  const Json filed = file ? experiment_file_at(*file) : own.contains("experiment") ? own : Json();
+  const Json filed = file ? experiment_file_at(*file, command) : own.contains("experiment") ? own : Json();
   return open_edits(*link.view, std::move(*read.scenario), filed, puzzles_for(*link.view, file ? "" : puzzles),
                     refuse_files);
 }
 
 OpenedLink open_view_with_scenario(Json view, const std::string& view_file, const std::vector<std::string>& sources,
-                                   const std::string& puzzles) {
+                                   const std::string& puzzles, const LockCommand& command) {
   if (std::string problem = problem_of_view(view); !problem.empty()) return refused_view(std::move(problem));
   const std::string folder = directory_of(view_file);
   const auto embed_scripts = [&folder](Json& scenario) {
@@ -134,7 +136,7 @@ OpenedLink open_view_with_scenario(Json view, const std::string& view_file, cons
   // It has its source's name, but not its ending: whatever file has that name beside the view is another scenario.
   const std::string source = view.value("source", Json()).is_string() ? view["source"].get<std::string>() : "untitled";
   const std::string file = (std::filesystem::path(folder) / (stem_of(source) + ".view")).string();
-  ReadResult read = read_scenario_json(own, file, folder);
+  ReadResult read = read_scenario_json(own, file, folder, command);
   if (!read.scenario) return refused_view("its scenario: " + first_problem(read.problems));
   std::vector<std::string> files = puzzles_for(view, puzzles);
   files.insert(files.begin(), sources.begin(), sources.end());

@@ -29,10 +29,11 @@ struct OpenedLink {
 };
 /// Opens no file but a scenario of the catalogue or of the folder `puzzles`. A link carries no goal and no fixes, so a
 /// draft or a run by hand is opened on the puzzle that has its scenario, if there is one.
-OpenedLink open_link(std::string_view text, const std::string& catalogue, const std::string& puzzles = "");
+OpenedLink open_link(std::string_view text, const std::string& catalogue, const std::string& puzzles = "",
+                     const LockCommand& command = {});
 /// A view file that carries its scenario. A file has more than that, such as an exercise's rules or a puzzle's fixes,
 /// so the first of `sources` that has this very scenario is opened in its place.
 OpenedLink open_view_with_scenario(Json view, const std::string& view_file, const std::vector<std::string>& sources,
-                                   const std::string& puzzles);
+                                   const std::string& puzzles, const LockCommand& command = {});
 
 }  // namespace lockstep::viz

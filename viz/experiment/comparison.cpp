@@ -30,10 +30,11 @@ void zoom_to_violation(Model& model, const Recording& run, const CheckSet& check
   model.view.keep_inside(model.axis);
 }
 
-void record_runs(ComparedRuns& all, const std::string& file, const std::function<bool()>& is_outdated) {
+void record_runs(ComparedRuns& all, const std::string& file, const LockCommand& command,
+                 const std::function<bool()>& is_outdated) {
   for (ComparedRun& run : all.runs) {
     if (run.scenario.is_null()) continue;
-    ReadResult read = read_scenario_json(run.scenario, stem_of(file) + "-run.json", directory_of(file));
+    ReadResult read = read_scenario_json(run.scenario, stem_of(file) + "-run.json", directory_of(file), command);
     Meter meter;
     try {
       if (read.scenario) run.recording = record_beside(std::move(*read.scenario), meter, is_outdated);
@@ -168,9 +169,9 @@ void RunComparison::tell(Model& model) const {
 
 void RunComparison::order(ComparedRuns runs) {
   is_waiting_ = true;
-  worker_.order([runs = std::move(runs), file = lab_->file()](auto& desk) {
+  worker_.order([runs = std::move(runs), file = lab_->file(), command = lab_->lock_command()](auto& desk) {
     ComparedRuns made = runs;
-    record_runs(made, file, [&desk] { return desk.is_outdated(); });
+    record_runs(made, file, command, [&desk] { return desk.is_outdated(); });
     desk.publish(std::move(made));
   });
 }

@@ -36,7 +36,7 @@ class ExperimentDesk {
   void stop() {
     if (runner_.results()) runner_.stop();
   }
-  void restart() { runner_.start(file_, lab_->file()); }
+  void restart() { runner_.start(file_, lab_->file(), lab_->lock_command()); }
 
   /// A run of the point, with its seed under each variant.
   void open_point(Model& model, std::size_t point, const experiment::Measure& measure);

@@ -18,6 +18,7 @@ int take_screenshot(const ScreenshotOptions& options) {
   robot.model().is_scripted = !options.script.empty();
   robot.model().theme = options.theme;
   robot.model().catalogue = options.catalogue;
+  robot.session().lock_command = options.lock_command;
   robot.model().real = options.real;
   robot.model().course = options.course;
   robot.model().is_presenting = options.presents;

@@ -22,6 +22,7 @@ struct ScreenshotOptions {
   std::string script;             ///< a script that is played before
   std::string font;
   std::string catalogue;          ///< the folder of the lessons
+  LockCommand lock_command{};
   std::string course;             ///< its folder
   bool shows_course = false;
   bool shows_choose = false;

@@ -43,20 +43,21 @@ void add_edit(ActionList& list, const LabDeskPtr& lab, const EditAction& edit) {
             .offers = edit.offers});
 }
 
-Edit place_fault(const Json& scenario, const std::string& argument) {
+Edit place_fault(const Json& scenario, const std::string& argument, const LockCommand& command) {
   std::string tool, process, time;
   std::istringstream(argument) >> tool >> process >> time;
   const std::optional<Duration> at = parse_time(time);
-  return at ? with_fault_placed(scenario, tool, process, *at)
+  return at ? with_fault_placed(scenario, tool, process, *at, command)
             : refused_edit("expected a fault, a process and a time, such as pause alice 1s");
 }
 
-Edit move_fault(const Json& scenario, const std::string& argument) {
+Edit move_fault(const Json& scenario, const std::string& argument, const LockCommand& command) {
   std::size_t index = 0;
   std::string time, process;
   std::istringstream(argument) >> index >> time >> process;
   const std::optional<Duration> at = parse_time(time);
-  return at ? with_fault_moved(scenario, index, *at, process) : refused_edit("expected a fault index and a time");
+  return at ? with_fault_moved(scenario, index, *at, process, command)
+            : refused_edit("expected a fault index and a time");
 }
 
 Edit stretch_fault(const Json& scenario, const std::string& argument) {
@@ -263,14 +264,18 @@ void add_fault_bar_actions(ActionList& list, const LabDeskPtr& lab) {
             .title = "Place a pause, crash, power loss, clock step or isolation",
             .gesture = "drag it from the editor onto a lane",
             .argument_hint = "KIND WHO TIME",
-            .operation = place_fault});
-  add_edit(list, lab,
-           {.name = "fault.move",
-            .title = "Move a fault",
-            .gesture = "drag its bar",
-            .argument_hint = "NUMBER TIME [WHO]",
-            .operation = move_fault,
-            .is_dragged = true});
+            .operation = [lab](const Json& scenario, const std::string& argument) {
+              return place_fault(scenario, argument, lab->lock_command());
+            }});
+  add_edit(
+      list, lab,
+      {.name = "fault.move",
+       .title = "Move a fault",
+       .gesture = "drag its bar",
+       .argument_hint = "NUMBER TIME [WHO]",
+       .operation = [lab](const Json& scenario,
+                          const std::string& argument) { return move_fault(scenario, argument, lab->lock_command()); },
+       .is_dragged = true});
   add_edit(list, lab,
            {.name = "fault.stretch",
             .title = "Change a fault's duration",

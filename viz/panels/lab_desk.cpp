@@ -169,8 +169,8 @@ void LabDesk::run_current() {
   shows_current_ = false;
   meter_ = std::make_shared<Meter>();
   runner_.order([json = without_old_text(branches_.root(), branches_.json()), branch = branches_.current(), file = file_, meter = meter_,
-                 is_move = is_by_hand_](auto& desk) {
-    ReadResult read = read_scenario_json(json, file, directory_of(file));
+                 is_move = is_by_hand_, command = lock_command()](auto& desk) {
+    ReadResult read = read_scenario_json(json, file, directory_of(file), command);
     if (!read.scenario) return desk.publish({branch, nullptr, format_problems(file, read.problems)});
     if (desk.is_outdated()) return;
     try {
@@ -299,7 +299,7 @@ bool LabDesk::set(const std::string& change, const std::string& gesture, std::st
   }
   Json json = branches_.json();
   use_filed_form(rules(), parsed.change->pointer, branches_.root(), json);
-  if (const auto problem = make_change(*parsed.change, json)) {
+  if (const auto problem = make_change(*parsed.change, json, lock_command())) {
     notice = problem->pointer + ": " + message_of(*problem);
     return false;
   }
@@ -347,8 +347,8 @@ void LabDesk::search_violation() {
   if (branches_.is_empty()) return;
   search_ = SeedSearch{};
   constexpr std::uint64_t most = 100'000;
-  seeds_.order([json = branches_.json(), file = file_, from = seed()](auto& desk) {
-    const ReadResult read = read_scenario_json(json, file, directory_of(file));
+  seeds_.order([json = branches_.json(), file = file_, from = seed(), command = lock_command()](auto& desk) {
+    const ReadResult read = read_scenario_json(json, file, directory_of(file), command);
     if (!read.scenario) return;
     search_seed(
         *read.scenario, from, most, [&desk] { return desk.is_outdated(); },
@@ -424,7 +424,7 @@ void LabDesk::end_visit(Model& model) {
 void LabDesk::find_failure() {
   if (!has_scenario()) return;
   if (!shows_current_ || !(rules().has_fault_model || has_counterexample()))
-    return diagnosis_.find_failure(branches_.json(), file_);
+    return diagnosis_.find_failure(branches_.json(), file_, lock_command());
   wants_counterexample_ = true;
   if (changes_ == 0 && !reviewer_.review()) reviewer_.start(branches_.json(), shown_);
 }
@@ -437,11 +437,11 @@ void LabDesk::show_counterexample() {
 }
 
 void LabDesk::explain_failure() {
-  if (has_scenario()) diagnosis_.explain(branches_.json(), file_);
+  if (has_scenario()) diagnosis_.explain(branches_.json(), file_, lock_command());
 }
 
 void LabDesk::shrink_failure() {
-  if (has_scenario()) diagnosis_.shrink(branches_.json(), file_);
+  if (has_scenario()) diagnosis_.shrink(branches_.json(), file_, lock_command());
 }
 
 void LabDesk::take_shrunk() {

@@ -58,6 +58,8 @@ class LabDesk {
   /// With the ranges that the editor gives them.
   std::vector<Parameter> sliders() const;
   const std::string& file() const { return file_; }
+  /// That of the scenario that was opened, for all runs of its versions.
+  LockCommand lock_command() const { return shown_ ? shown_->scenario.lock_command : LockCommand(); }
   /// The run of the current version; nullptr: it is not there yet, or there is none.
   const Recording* current_run() const { return shows_current_ && has_scenario() ? shown_.get() : nullptr; }
   bool has_unsaved_edits(const Model& model) const;

@@ -15,13 +15,13 @@
 
 namespace lockstep::viz {
 
-void Diagnosis::start(const Json& json, const std::string& file, std::string status,
+void Diagnosis::start(const Json& json, const std::string& file, const LockCommand& command, std::string status,
                       std::function<Report(const Scenario&, Desk&)> work) {
   is_busy_ = true;
   status_ = std::move(status);
   shrunk_.reset();
-  worker_.order([json, file, work = std::move(work)](Desk& desk) {
-    const ReadResult read = read_scenario_json(json, file, directory_of(file));
+  worker_.order([json, file, command, work = std::move(work)](Desk& desk) {
+    const ReadResult read = read_scenario_json(json, file, directory_of(file), command);
     try {
       desk.publish(read.scenario ? work(*read.scenario, desk) : Report{.status = "This scenario cannot be run."});
     } catch (const RunError& limit) {
@@ -30,8 +30,8 @@ void Diagnosis::start(const Json& json, const std::string& file, std::string sta
   });
 }
 
-void Diagnosis::find_failure(const Json& json, const std::string& file) {
-  start(json, file, "searching\u2026", [](const Scenario& scenario, Desk& desk) -> Report {
+void Diagnosis::find_failure(const Json& json, const std::string& file, const LockCommand& command) {
+  start(json, file, command, "searching\u2026", [](const Scenario& scenario, Desk& desk) -> Report {
     constexpr double seconds_max = 30;
     double budget_seconds = seconds_max;
     bool seeks_damage = false;
@@ -81,8 +81,8 @@ void Diagnosis::find_failure(const Json& json, const std::string& file) {
   });
 }
 
-void Diagnosis::shrink(const Json& json, const std::string& file) {
-  start(json, file, "shrinking\u2026", [](const Scenario& scenario, Desk& desk) -> Report {
+void Diagnosis::shrink(const Json& json, const std::string& file, const LockCommand& command) {
+  start(json, file, command, "shrinking\u2026", [](const Scenario& scenario, Desk& desk) -> Report {
     const std::vector<Failure> failures = failures_in(run(scenario));
     if (failures.empty()) return {.status = "Nothing to shrink: this run has no violation."};
     ShrinkOptions options;
@@ -97,10 +97,10 @@ void Diagnosis::shrink(const Json& json, const std::string& file) {
   });
 }
 
-void Diagnosis::explain(const Json& json, const std::string& file) {
+void Diagnosis::explain(const Json& json, const std::string& file, const LockCommand& command) {
   explanation_.reset();
   explained_ = json;
-  start(json, file, "trying remedies\u2026", [json](const Scenario& scenario, Desk& desk) -> Report {
+  start(json, file, command, "trying remedies\u2026", [json](const Scenario& scenario, Desk& desk) -> Report {
     const std::vector<Failure> failures = failures_in(run(scenario));
     if (failures.empty()) return {.status = "Nothing to explain: this run has no violation."};
     ExplainOptions options{json, [&] { return desk.is_outdated(); }, explore::fixed_timing};

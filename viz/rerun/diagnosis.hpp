@@ -13,9 +13,9 @@ namespace lockstep::viz {
 class Diagnosis {
  public:
   // Each replaces the work in progress. `json` is a scenario, and `file` where it came from.
-  void find_failure(const Json& json, const std::string& file);
-  void shrink(const Json& json, const std::string& file);
-  void explain(const Json& json, const std::string& file);
+  void find_failure(const Json& json, const std::string& file, const LockCommand& command = {});
+  void shrink(const Json& json, const std::string& file, const LockCommand& command = {});
+  void explain(const Json& json, const std::string& file, const LockCommand& command = {});
 
   /// Ends the work in progress and drops the results, except an explanation: its remedies can be tried in turn.
   void cancel();
@@ -47,7 +47,7 @@ class Diagnosis {
     std::optional<Explanation> explanation{};
   };
   using Desk = Latest<Report>::Desk;
-  void start(const Json& json, const std::string& file, std::string status,
+  void start(const Json& json, const std::string& file, const LockCommand& command, std::string status,
              std::function<Report(const Scenario&, Desk&)> work);
 
   bool is_busy_ = false;

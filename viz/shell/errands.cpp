@@ -35,19 +35,19 @@ std::string view_text(const std::string& path) {
   return text.find("\"lockstep_view\"") == std::string::npos ? "" : text;
 }
 
-ReadResult read_new_scenario() {
+ReadResult read_new_scenario(const LockCommand& command) {
   Json json = new_scenario();
-  use_lock_command(json);
-  return read_scenario_json(json, "untitled", "");
+  use_lock_command(json, command);
+  return read_scenario_json(json, "untitled", "", command);
 }
 
 /// The scenario that `lockstep explore lock.lua` starts from.
-ReadResult read_scenario_of_lock(const std::string& path) {
+ReadResult read_scenario_of_lock(const std::string& path, const LockCommand& command) {
   Json lock = Json::object();
   use_lua(lock, path);
   Json json = analysis::scenario_for_lock(lock);
   json["title"] = std::filesystem::path(path).filename().string();
-  return read_scenario_json(json, path, "");
+  return read_scenario_json(json, path, "", command);
 }
 
 bool is_for_choose(const std::string& path, bool is_shown) {
@@ -81,11 +81,11 @@ std::vector<std::string> sources_of_view(const std::string& named, const std::st
 
 }  // namespace
 
-Errands::Opened Errands::run_draft(const std::string& line, Meter& meter) {
+Errands::Opened Errands::run_draft(const std::string& line, const LockCommand& command, Meter& meter) {
   std::optional<Draft> draft = read_draft(line);
   const ReadView view = draft ? read_view(compact_text(draft->view)) : ReadView();
   if (!view.view) return {"draft", nullptr, "The draft is damaged, or from a later version of Lockstep.\n", ""};
-  ReadResult read = read_scenario_json(draft->original, draft->file, directory_of(draft->file));
+  ReadResult read = read_scenario_json(draft->original, draft->file, directory_of(draft->file), command);
   if (!read.scenario) return {draft->file, nullptr, format_problems(draft->file, read.problems), ""};
   try {
     return {view.view->scenario, record_beside(std::move(*read.scenario), meter), "", compact_text(draft->view), std::move(draft->document)};
@@ -95,9 +95,9 @@ Errands::Opened Errands::run_draft(const std::string& line, Meter& meter) {
 }
 
 /// `path`: what to open again, unless the scenario is that of a file.
-Errands::Opened Errands::run_carried(OpenedLink carried, const std::string& path, Meter& meter) {
+Errands::Opened Errands::run_carried(OpenedLink carried, const std::string& path, const LockCommand& command, Meter& meter) {
   const std::string file = carried.is_of_file ? carried.scenario->file : path;
-  Document document = carried.is_of_file ? read_document(file) : Document();
+  Document document = carried.is_of_file ? read_document(file, command) : Document();
   if (!carried.is_of_file) document.values = carried.experiment_file;
   try {
     return {file, record_beside(std::move(*carried.scenario), meter), "", carried.view, std::move(document)};
@@ -106,13 +106,13 @@ Errands::Opened Errands::run_carried(OpenedLink carried, const std::string& path
   }
 }
 
-Errands::Opened Errands::read_and_run(const std::string& path, const std::string& catalogue, const std::string& puzzles, Meter& meter) {
-  if (is_draft_line(path)) return run_draft(path, meter);
+Errands::Opened Errands::read_and_run(const std::string& path, const std::string& catalogue, const std::string& puzzles, const LockCommand& command, Meter& meter) {
+  if (is_draft_line(path)) return run_draft(path, command, meter);
   if (const std::string text = link_in(path); !text.empty()) {
-    OpenedLink link = open_link(text, catalogue, puzzles);
+    OpenedLink link = open_link(text, catalogue, puzzles, command);
     if (!link.scenario) return {"link", nullptr, link.problem + "\n", ""};
     const std::string file = link.scenario->file;
-    Opened opened = run_carried(std::move(link), file, meter);
+    Opened opened = run_carried(std::move(link), file, command, meter);
     opened.document.is_of_link = true;
     return opened;
   }
@@ -121,16 +121,16 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
     if (!view.view) return {path, nullptr, path + ": " + view.problem + "\n", ""};
     const std::vector<std::string> sources = sources_of_view(view.view->scenario, path, catalogue);
     if (const Json whole = values_in_text(text); whole.contains("scenario") && whole["scenario"].is_object()) {
-      OpenedLink carried = open_view_with_scenario(whole, path, sources, puzzles);
+      OpenedLink carried = open_view_with_scenario(whole, path, sources, puzzles, command);
       if (!carried.scenario) return {path, nullptr, path + ": " + carried.problem + "\n", ""};
-      Opened opened = run_carried(std::move(carried), path, meter);
+      Opened opened = run_carried(std::move(carried), path, command, meter);
       note_outside_files(whole, path, opened.document);
       return opened;
     }
     if (sources.empty()) return {path, nullptr, fmt::format("{}: its scenario {} was not found\n", path, view.view->scenario), ""};
     const std::string& scenario = sources.front();
     if (!view_text(scenario).empty()) return {path, nullptr, path + ": names another view file\n", ""};
-    Opened opened = read_and_run(scenario, catalogue, puzzles, meter);
+    Opened opened = read_and_run(scenario, catalogue, puzzles, command, meter);
     opened.view = text;
     return opened;
   }
@@ -140,10 +140,10 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
   }
   const bool is_lock = is_lua_file_name(path);
   // Read first: a change between the two reads then counts as a change on disk.
-  Document document = read_document(path);
-  ReadResult read = path == new_scenario_path ? read_new_scenario()
-                    : is_lock                 ? read_scenario_of_lock(path)
-                                              : read_scenario_file(path);
+  Document document = read_document(path, command);
+  ReadResult read = path == new_scenario_path ? read_new_scenario(command)
+                    : is_lock                 ? read_scenario_of_lock(path, command)
+                                              : read_scenario_file(path, command);
   if (!read.scenario) return {path, nullptr, format_problems(path, read.problems), ""};
   try {
     return {is_lock ? std::string(new_scenario_path) : path, record_beside(std::move(*read.scenario), meter), "", "", std::move(document)};
@@ -152,13 +152,13 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
   }
 }
 
-Errands::Opened Errands::run_changed(const std::string& path, const std::vector<Change>& changes, Meter& meter) {
-  ReadValues values = read_values_of_file(path);
+Errands::Opened Errands::run_changed(const std::string& path, const std::vector<Change>& changes, const LockCommand& command, Meter& meter) {
+  ReadValues values = read_values_of_file(path, command);
   if (!values.json) return {path, nullptr, format_problems(path, values.problems), ""};
   for (const Change& change : changes)
-    if (const std::optional<Problem> problem = make_change(change, *values.json)) return {path, nullptr, format_problems(path, {*problem}), ""};
+    if (const std::optional<Problem> problem = make_change(change, *values.json, command)) return {path, nullptr, format_problems(path, {*problem}), ""};
   if (values.json->is_object()) remove_experiment(*values.json);
-  ReadResult read = read_scenario_json(*values.json, stem_of(path) + "-run.json", directory_of(path));
+  ReadResult read = read_scenario_json(*values.json, stem_of(path) + "-run.json", directory_of(path), command);
   if (!read.scenario) return {path, nullptr, format_problems(path, read.problems), ""};
   try {
     Opened opened{std::string(new_scenario_path), record_beside(std::move(*read.scenario), meter), "", ""};
@@ -192,8 +192,8 @@ void Errands::begin_opening(const std::string& path, const std::vector<Change>& 
   // web/site/puzzle.js fills a browser's folder.
   const std::string puzzles = !has_threads ? "/puzzles" : app_.model.course;
   meter_ = std::make_shared<Meter>();
-  opening_ = run_in_background([path, changes, puzzles, catalogue = app_.model.catalogue, meter = meter_] {
-    return changes.empty() ? read_and_run(path, catalogue, puzzles, *meter) : run_changed(path, changes, *meter);
+  opening_ = run_in_background([path, changes, puzzles, catalogue = app_.model.catalogue, command = lock_command, meter = meter_] {
+    return changes.empty() ? read_and_run(path, catalogue, puzzles, command, *meter) : run_changed(path, changes, command, *meter);
   });
 }
 
@@ -223,6 +223,7 @@ void Errands::take_opened(Opened opened) {
     return;
   }
   Document& document = opened.document;
+  document.lock_command = lock_command;
   bool asks_for_run = !opened.view.empty() || (!model.has_run() && (model.is_presenting || model.real.recording));
   if (is_reloading_) {
     asks_for_run = model.screen == Screen::run;

@@ -50,6 +50,8 @@ class Errands {
   std::function<void(const std::string&)> on_saved;
   /// Save asks for a name for their scenarios, as for those of the model's catalogue and course.
   std::vector<std::string> shipped_folders;
+  /// Of --lock-command: it replaces the lock of each scenario file that is opened.
+  LockCommand lock_command;
 
  private:
   struct Opened {
@@ -59,10 +61,10 @@ class Errands {
     std::string view;  // the text of a view file that named the scenario
     Document document{};
   };
-  static Opened read_and_run(const std::string& path, const std::string& catalogue, const std::string& puzzles, Meter& meter);
-  static Opened run_carried(OpenedLink carried, const std::string& path, Meter& meter);
-  static Opened run_draft(const std::string& line, Meter& meter);
-  static Opened run_changed(const std::string& path, const std::vector<Change>& changes, Meter& meter);
+  static Opened read_and_run(const std::string& path, const std::string& catalogue, const std::string& puzzles, const LockCommand& command, Meter& meter);
+  static Opened run_carried(OpenedLink carried, const std::string& path, const LockCommand& command, Meter& meter);
+  static Opened run_draft(const std::string& line, const LockCommand& command, Meter& meter);
+  static Opened run_changed(const std::string& path, const std::vector<Change>& changes, const LockCommand& command, Meter& meter);
   void begin_opening(const std::string& path, const std::vector<Change>& changes);
   void take_opened(Opened opened);
   bool is_shipped(const std::string& path) const;

@@ -103,6 +103,7 @@ class Window {
       app.model.real = options_.real;
       app.model.course = options_.course;
       app.model.is_presenting = options_.presents;
+      session.lock_command = options_.lock_command;
       session.keep_state_in(platform::state_folder());
       if (options_.shows_course) session.open_course("");
       if (!options_.view.empty()) session.open(options_.view);

@@ -17,6 +17,7 @@ struct WindowOptions {
   std::string view;      ///< a view file
   std::string font;
   std::string catalogue;  ///< the folder of the lessons
+  LockCommand lock_command{};
   std::string course;     ///< its folder
   bool shows_course = false;
   bool shows_choose = false;

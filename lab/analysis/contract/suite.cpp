@@ -255,6 +255,7 @@ Scenario with_programs(Scenario scenario, std::vector<std::vector<Step>> program
   changed.seed = scenario.seed;
   changed.network.one_way_delay = scenario.network.one_way_delay;
   changed.algorithm = std::move(scenario.algorithm);
+  changed.lock_command = std::move(scenario.lock_command);
   const Algorithm& row = *find_algorithm(changed.algorithm.name);
   if (row.uses("retry_count")) changed.algorithm.retry_count = -1;
   if (row.uses("retry_delay") && changed.algorithm.retry_delay.expected() == 0s)
@@ -278,7 +279,7 @@ std::string program_of(const Scenario& scenario) {
   return scenario.source.starts_with(suite_source) ? scenario.source.substr(suite_source.size()) : "";
 }
 
-Json scenario_for_lock(Json values) {
+Json scenario_for_lock(Json values, const LockCommand& command) {
   Json scenario = {{"source", default_source},
                    {"duration", "30s"},
                    {"network", {{"one_way_delay", "1ms"}}},
@@ -294,7 +295,7 @@ Json scenario_for_lock(Json values) {
   const std::string_view service = service_of_lock(probe["algorithm"]);
   if (!probe.contains("nodes")) probe["nodes"] = {{"service", service}, {"count", 3}};
   if (probe["nodes"].is_object()) probe["nodes"].emplace("service", service);
-  const ReadResult read = read_scenario_json(probe, "", "");
+  const ReadResult read = read_scenario_json(probe, "", "", command);
   if (!read.scenario) return probe;
   const Contract contract = contract_of(*read.scenario);
   scenario["clients"] = workers_for(contract);

@@ -28,7 +28,7 @@ std::string program_of(const Scenario& scenario);
 
 /// For a lock that comes without a scenario: two workers on servers that fit its terms. `values`: of a scenario that
 /// has only a lock, and any settings that the user wants. What is wrong with them is left for the reader to report.
-Json scenario_for_lock(Json values);
+Json scenario_for_lock(Json values, const LockCommand& command = {});
 
 /// Acquire, work, release.
 std::vector<Step> job(const Contract& contract, Duration work);

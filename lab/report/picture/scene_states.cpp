@@ -63,7 +63,8 @@ class StateBarCollector final : public StateReader::Sink {
 
 void SceneBuilder::add_states() {
   StateBarCollector collector(scene_);
-  ServiceState state(trace_.observed().server_state ? service_of(scenario_).name : std::string_view(), trace_, &collector);
+  ServiceState state(trace_.observed().server_state ? service_of(scenario_).name : std::string_view(), trace_,
+                     &collector);
   for (std::size_t i = 0; i < trace_.facts().size(); ++i) {
     collector.move_to(trace_.facts()[i].at.ns(), i);
     state.read(trace_.facts()[i]);

@@ -370,8 +370,7 @@ class Snapshots::Writer {
         badge.title = {name(key.name) + ": " + badge.title.front(), name(key.name) + ": " + badge.title.back(),
                        badge.title.back()};
       if (key.ttl) set_timer(badge, state, *key.ttl, false);
-      if (!key.ttl && of_.log_.service().expiry == RecordExpiry::removed &&
-          recording_.trace().observed().key_ttls)
+      if (!key.ttl && of_.log_.service().expiry == RecordExpiry::removed && recording_.trace().observed().key_ttls)
         badge.detail = {"no TTL"};
       const bool is_broken =
           recording_.headline && recording_.run.violations[*recording_.headline].resource == key.name;

@@ -8,7 +8,6 @@
 #include <map>
 #include <system_error>
 
-#include "algorithms/command/child/lock_command.hpp"
 #include "lab/input/file_reading.hpp"
 #include "lab/platform/files.hpp"
 #include "lab/scenario/format/choice_streams.hpp"
@@ -244,10 +243,10 @@ std::string stem_of(const std::string& path) {
   return name;
 }
 
-ReadResult read_scenario_file(const std::string& path) {
-  if (!lock_command().empty())
-    if (const ReadValues values = read_values_of_file(path); values.json)
-      return read_scenario_json(*values.json, path, directory_of(path));
+ReadResult read_scenario_file(const std::string& path, const LockCommand& command) {
+  if (command)
+    if (const ReadValues values = read_values_of_file(path, command); values.json)
+      return read_scenario_json(*values.json, path, directory_of(path), command);
   const FileText file = text_of_file(path);
   if (!file.problems.empty()) return {std::nullopt, file.problems};
   return read_scenario_text(file.text, path, directory_of(path));
@@ -262,9 +261,9 @@ ReadValues read_written_values(const std::string& path) {
   return {std::nullopt, problems.take()};
 }
 
-ReadValues read_values_of_file(const std::string& path) {
+ReadValues read_values_of_file(const std::string& path, const LockCommand& command) {
   ReadValues values = read_written_values(path);
-  if (values.json) use_lock_command(*values.json);
+  if (values.json) use_lock_command(*values.json, command);
   if (values.json) embed_lua_files(*values.json, directory_of(path));
   return values;
 }
@@ -277,9 +276,11 @@ ReadResult read_scenario_text(std::string_view text, std::string file, std::stri
   return read_values(*json, std::move(file), std::move(base_directory), problems);
 }
 
-ReadResult read_scenario_json(const Json& json, std::string file, std::string base_directory) {
+ReadResult read_scenario_json(const Json& json, std::string file, std::string base_directory, const LockCommand& command) {
   Problems problems;
-  return read_values(json, std::move(file), std::move(base_directory), problems);
+  ReadResult read = read_values(json, std::move(file), std::move(base_directory), problems);
+  if (read.scenario) read.scenario->lock_command = command;
+  return read;
 }
 
 }  // namespace lockstep

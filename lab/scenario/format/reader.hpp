@@ -22,7 +22,8 @@ struct ReadResult {
   std::vector<Problem> problems;
 };
 
-ReadResult read_scenario_file(const std::string& path);
+/// A `command` replaces the file's lock.
+ReadResult read_scenario_file(const std::string& path, const LockCommand& command = {});
 
 /// A scenario file as values, for a caller who changes some of them before they are read. The problems are those of
 /// the file and of its JSON.
@@ -30,7 +31,7 @@ struct ReadValues {
   std::optional<Json> json;
   std::vector<Problem> problems;
 };
-ReadValues read_values_of_file(const std::string& path);
+ReadValues read_values_of_file(const std::string& path, const LockCommand& command = {});
 /// Exactly as the file has them: with the names of its Lua files, and with its own lock.
 ReadValues read_written_values(const std::string& path);
 
@@ -38,8 +39,9 @@ ReadValues read_written_values(const std::string& path);
 /// `base_directory` (empty: the working directory).
 ReadResult read_scenario_text(std::string_view text, std::string file, std::string base_directory);
 
-/// The same of values that are already parsed, and perhaps changed.
-ReadResult read_scenario_json(const Json& json, std::string file, std::string base_directory);
+/// The same of values that are already parsed, and perhaps changed. `command` replaces no lock here: it runs the lock
+/// "command", where the values have that. So pass a scenario's own when you read its values back to run them.
+ReadResult read_scenario_json(const Json& json, std::string file, std::string base_directory, const LockCommand& command = {});
 
 /// Reads an object that rows describe into their struct, for a file that is no scenario. Returns what is wrong.
 std::vector<Problem> read_described(const Json& json, const ObjectSettings& settings, void* into);

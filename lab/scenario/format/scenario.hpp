@@ -9,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "algorithms/command/child/lock_command.hpp"
 #include "sim/check/verdict.hpp"
 #include "sim/kernel/choices.hpp"
 #include "sim/kernel/distribution.hpp"
@@ -311,6 +312,8 @@ struct Scenario : Deployment {
   ReaderNotes notes;
   bool is_counterexample = false;  ///< "counterexample": written by a search, so reports also judge the lock's contract
   Duration warm_up{0};             ///< the metrics of lab/scenario/cost/ leave it out
+  /// What runs the lock "command". It has no key in a file: whoever reads the scenario passes it in.
+  LockCommand lock_command{};
 
   /// The lock as this client has it.
   const LockOptions& algorithm_of(const ClientSpec& client) const {

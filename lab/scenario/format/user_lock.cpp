@@ -2,7 +2,6 @@
 
 #include <filesystem>
 
-#include "algorithms/command/child/lock_command.hpp"
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "lab/input/file_reading.hpp"
@@ -159,8 +158,8 @@ void use_lua(Json& scenario, Json lua) {
   scenario["algorithm"] = std::move(options);
 }
 
-void use_lock_command(Json& scenario) {
-  if (lock_command().empty() || !scenario.is_object()) return;
+void use_lock_command(Json& scenario, const LockCommand& command) {
+  if (!command || !scenario.is_object()) return;
   Json options = {{"name", command_algorithm}};
   options.update(shared_options(scenario, *find_algorithm(command_algorithm)));
   scenario["algorithm"] = std::move(options);

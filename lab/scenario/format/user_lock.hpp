@@ -5,6 +5,7 @@
 #include <string>
 
 #include "algorithms/algorithm.hpp"
+#include "algorithms/command/child/lock_command.hpp"
 #include "lab/input/json_text.hpp"
 
 namespace lockstep {
@@ -24,7 +25,7 @@ void embed_lua_files(Json& scenario, const std::string& base_directory);
 void use_lua(Json& scenario, Json lua);
 
 /// If there is a lock command, makes it the scenario's lock, in the same way.
-void use_lock_command(Json& scenario);
+void use_lock_command(Json& scenario, const LockCommand& command);
 
 /// Of a scenario's "algorithm" that is a script or the lock of --lock-command.
 std::string_view service_of_lock(const Json& algorithm);

@@ -284,8 +284,8 @@ void TimingSearch::examine(Experiment& remedy) {
 std::optional<Scenario> TimingSearch::failing_variant(const Json& json, const std::vector<Change>& changes) {
   Json changed = json;
   for (const Change& change : changes)
-    if (make_change(change, changed)) return std::nullopt;
-  std::optional<Scenario> scenario = read_scenario_json(changed, scenario_.file, "").scenario;
+    if (make_change(change, changed, scenario_.lock_command)) return std::nullopt;
+  std::optional<Scenario> scenario = read_scenario_json(changed, scenario_.file, "", scenario_.lock_command).scenario;
   const std::optional<Run> done = scenario ? lab_.try_run(*scenario) : std::nullopt;
   if (!done) return std::nullopt;
   const auto fails = [this](const Run& one) { return (violated_checks(one) & watched_).any(); };

@@ -107,8 +107,9 @@ Experimenter::Experimenter(const Scenario& scenario, const Failure& failure, con
 std::optional<Scenario> Experimenter::changed(const std::vector<Change>& changes) const {
   Json json = source_;
   for (const Change& change : changes)
-    if (make_change(change, json)) return std::nullopt;
-  std::optional<Scenario> scenario = read_scenario_json(json, scenario_.file, directory_of(scenario_.file)).scenario;
+    if (make_change(change, json, scenario_.lock_command)) return std::nullopt;
+  std::optional<Scenario> scenario =
+      read_scenario_json(json, scenario_.file, directory_of(scenario_.file), scenario_.lock_command).scenario;
   if (scenario) {
     const auto is_seed = [](const Change& change) { return change.pointer == "/seed"; };
     if (std::none_of(changes.begin(), changes.end(), is_seed)) scenario->seed = scenario_.seed;

@@ -355,7 +355,8 @@ Finding finding_of(analysis::NoProgress proof) {
 }
 
 void finish(Result& result, const Scenario& scenario, const Options& options) {
-  if (has_lock_command_diverged()) return result.reduce();  // no run can be repeated, so they stay as they were found
+  if (scenario.lock_command.has_diverged())
+    return result.reduce();  // no run can be repeated, so they stay as they were found
   if (result.programs.empty()) {
     Options as_run = options;
     as_run.horizon = result.horizon;

@@ -31,7 +31,7 @@ Scenario with_timing_of(const Scenario& saved, Scenario now) {
 Replay replay(const std::string& file, const Scenario& own, const std::vector<analysis::Program>& programs,
               Judging judging) {
   const Options& options = judging.options;
-  const ReadResult saved = read_scenario_file(file);
+  const ReadResult saved = read_scenario_file(file, own.lock_command);
   if (!saved.scenario) return {file, "it is not a valid scenario"};
   const auto program = std::find_if(programs.begin(), programs.end(), [&](const analysis::Program& one) {
     return one.name == analysis::program_of(*saved.scenario);

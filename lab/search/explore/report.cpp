@@ -432,8 +432,8 @@ std::string Report::text(const Console& console) const {
     page.paragraph("To save these as scenarios for run, view, shrink and explain, add --out DIR.");
   else
     page.command(first.is_violation ? "Thresholds and remedies: " : "The run: ",
-                 command + ' ' + shell_word(file_of(first)) + lock_command_flag(),
-                 command + (lock_command_flag().empty() ? " FILE" : " FILE, with the same --lock-command") +
+                 command + ' ' + shell_word(file_of(first)) + lock_command_flag(search.scenario.lock_command),
+                 command + (!search.scenario.lock_command ? " FILE" : " FILE, with the same --lock-command") +
                      ", where FILE is " + file_of(first));
   return page.take();
 }
@@ -496,11 +496,12 @@ std::string Report::junit_xml() const {
         one.breach        ? fmt::format(" (it breaks {}: {})", name_of(one.breach->obligation), one.breach->what)
         : one.is_shared() ? " (not the lock's own mistake)"
                           : "";
-    suite.cases.push_back({name,
-                           one.is_shared() && search.options.counts_own_only ? Outcome::skipped : Outcome::failure,
-                           titles_of(one) + ": " + one.failure.cause + blame,
-                           folder.empty() ? compact_text(changes_of(one.scenario, search.scenario))
-                                          : program_name() + " run " + shell_word(file_of(one)) + lock_command_flag()});
+    suite.cases.push_back(
+        {name, one.is_shared() && search.options.counts_own_only ? Outcome::skipped : Outcome::failure,
+         titles_of(one) + ": " + one.failure.cause + blame,
+         folder.empty()
+             ? compact_text(changes_of(one.scenario, search.scenario))
+             : program_name() + " run " + shell_word(file_of(one)) + lock_command_flag(search.scenario.lock_command)});
   }
   for (std::size_t i = 0; i < result.incidents.size(); ++i)
     suite.cases.push_back({fmt::format("no verdict {}", i + 1), Outcome::error, result.incidents[i].what,

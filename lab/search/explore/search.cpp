@@ -12,7 +12,6 @@
 #include <set>
 #include <tuple>
 
-#include "algorithms/command/child/lock_command.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "lab/scenario/batch.hpp"
 #include "lab/scenario/format/user_lock.hpp"
@@ -65,12 +64,12 @@ bool exceeds_bound(const Placement& placement, const Injection& parent, const Ru
 /// What the programs of a search share.
 class Progress {
  public:
-  Progress(const Options& options, std::uint64_t runs_for_damage)
-      : options_(options), runs_for_damage_(runs_for_damage) {}
+  Progress(const Options& options, LockCommand command, std::uint64_t runs_for_damage)
+      : options_(options), command_(std::move(command)), runs_for_damage_(runs_for_damage) {}
 
   bool has_enough() const { return has_enough_; }
   bool should_stop() const {
-    if (has_enough_ || has_lock_command_diverged()) return true;
+    if (has_enough_ || command_.has_diverged()) return true;
     if (!options_.should_stop || !options_.should_stop()) return false;
     return is_cut_short_ = true;
   }
@@ -94,6 +93,7 @@ class Progress {
 
  private:
   const Options& options_;
+  LockCommand command_;
   std::uint64_t runs_for_damage_, last_run_ = UINT64_MAX;
   std::atomic<bool> has_enough_ = false;
   mutable std::atomic<bool> is_cut_short_ = false;
@@ -462,7 +462,7 @@ std::uint64_t usual_random_runs(const Scenario& scenario, const Options& options
 }
 
 Result search(const Scenario& scenario, const Options& options) {
-  Progress progress(options, is_slow(scenario) ? 200 : 4000);
+  Progress progress(options, scenario.lock_command, is_slow(scenario) ? 200 : 4000);
   Result& result = progress.result;
   result.programs = programs_of(scenario, options);
   const analysis::Contract& contract = result.programs.front().contract;
@@ -487,7 +487,7 @@ Result search(const Scenario& scenario, const Options& options) {
   try {
     take_turns(searches, options, is_slow(scenario), progress);
   } catch (const RunError& error) {
-    if (!has_lock_command_diverged()) throw;
+    if (!scenario.lock_command.has_diverged()) throw;
     ++result.races.incidents;
     result.add(Incident{false, error.what(), result.programs.front().scenario, {0}});
   }

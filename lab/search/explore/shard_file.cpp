@@ -72,10 +72,10 @@ Json json_of(const analysis::Breach& breach) {
           {"lacks_loss_signal", breach.lacks_loss_signal}};
 }
 
-Exploration read_shard(const Json& json) {
+Exploration read_shard(const Json& json, const LockCommand& command) {
   if (json.at("lockstep_explore") != shard_format) throw std::invalid_argument("it was written by a later version");
-  const auto scenario_from = [&json](const Json& values) {
-    ReadResult read = read_scenario_json(values, json.at("file").get<std::string>(), "");
+  const auto scenario_from = [&](const Json& values) {
+    ReadResult read = read_scenario_json(values, json.at("file").get<std::string>(), "", command);
     if (!read.scenario) throw std::invalid_argument(format_problems("its scenario", read.problems));
     return std::move(*read.scenario);
   };
@@ -221,7 +221,8 @@ std::string shard_text(const Exploration& shard, const std::string& engine) {
   return compact_text(json) + "\n";
 }
 
-std::optional<Exploration> merge_shards(const std::vector<ShardText>& shards, std::vector<std::string>& problems) {
+std::optional<Exploration> merge_shards(const std::vector<ShardText>& shards, std::vector<std::string>& problems,
+                                        const LockCommand& command) {
   std::optional<Exploration> whole;
   Json search;
   std::set<std::uint64_t> seen;
@@ -233,7 +234,7 @@ std::optional<Exploration> merge_shards(const std::vector<ShardText>& shards, st
         problems.push_back(name + " is not a whole journal of `lockstep explore`");
         continue;
       }
-      Exploration shard = read_shard(*json);
+      Exploration shard = read_shard(*json, command);
       if (whole && json->at("search") != search) {
         problems.push_back(
             name + " is of another search: its scenario, options, number of shards or Lockstep version differs");

@@ -25,6 +25,7 @@ struct ShardText {
 };
 
 /// Adds up shards of one search; those that are missing count as not begun. Nothing if it appends a problem.
-std::optional<Exploration> merge_shards(const std::vector<ShardText>& shards, std::vector<std::string>& problems);
+std::optional<Exploration> merge_shards(const std::vector<ShardText>& shards, std::vector<std::string>& problems,
+                                        const LockCommand& command = {});
 
 }  // namespace lockstep::explore

@@ -53,7 +53,7 @@ Scenario fault_free_scenario(const Algorithm& lock, const Setup& setup, const Ma
                {"bounds", {{"stuck_lock", "2min"}, {"starvation", "3min"}}}};
   json.merge_patch(Json::parse(setup.scenario));
   json.merge_patch(Json::parse(setup.quick_failover));
-  ReadResult read = read_scenario_json(json, "matrix.json", "");
+  ReadResult read = read_scenario_json(json, "matrix.json", "", options.lock_command);
   if (!read.scenario) throw std::logic_error(format_problems("the matrix's scenario", read.problems));
   return std::move(*read.scenario);
 }

@@ -36,8 +36,8 @@ std::string_view word_of(Harm harm) {
   return words[static_cast<std::size_t>(harm)];
 }
 
-std::optional<Scenario> story_of(const Algorithm& lock, Trouble trouble, bool fenced, bool watches) {
-  return search_cell(lock, trouble, {.fenced = fenced, .watches = watches}, true).witness;
+std::optional<Scenario> story_of(const Algorithm& lock, Trouble trouble, bool fenced, bool watches, const LockCommand& command) {
+  return search_cell(lock, trouble, {.fenced = fenced, .watches = watches, .lock_command = command}, true).witness;
 }
 
 std::optional<std::vector<Cell>> run_all(const std::vector<const Algorithm*>& locks, const MatrixOptions& options) {
@@ -48,9 +48,9 @@ std::optional<std::vector<Cell>> run_all(const std::vector<const Algorithm*>& lo
   for (const Algorithm* lock : locks) copies.push_back(*lock);
   const BatchEnd end = run_batch<Cell>(
       cells.size(), options.jobs,
-      [copies, fenced = options.fenced, watches = options.watches](std::size_t i) {
+      [copies, fenced = options.fenced, watches = options.watches, command = options.lock_command](std::size_t i) {
         return search_cell(copies[i / std::size(rows)], rows[i % std::size(rows)].trouble,
-                           {.fenced = fenced, .watches = watches}, false).cell;
+                           {.fenced = fenced, .watches = watches, .lock_command = command}, false).cell;
       },
       [&cells](std::size_t i, Cell&& cell) { cells[i] = std::move(cell); },
       {.progress = [&](std::size_t done) { options.progress(done, cells.size()); }, .is_interrupted = options.is_interrupted});

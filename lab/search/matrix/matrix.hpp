@@ -61,7 +61,8 @@ struct Cell {
 /// The cell's witness.
 /// Nothing: the lock's service has no other servers that could take over. `fenced`: the store looks at fencing tokens, and
 /// the lock brings them, if it can. `watches`: the programs watch the lock's loss signal, if it has one.
-std::optional<Scenario> story_of(const Algorithm& lock, Trouble trouble, bool fenced, bool watches = false);
+std::optional<Scenario> story_of(const Algorithm& lock, Trouble trouble, bool fenced, bool watches = false,
+                                 const LockCommand& command = {});
 
 struct MatrixOptions {
   bool fenced = false;
@@ -69,6 +70,7 @@ struct MatrixOptions {
   std::function<void(std::size_t done, std::size_t total)> progress = [](std::size_t, std::size_t) {};
   std::function<bool()> is_interrupted = [] { return false; };
   bool watches = false;
+  LockCommand lock_command{};  ///< for the row of the lock "command"
 };
 
 /// A row of cells for each lock, in the order of troubles(). Nothing when it was interrupted.

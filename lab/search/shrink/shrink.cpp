@@ -116,7 +116,8 @@ class Shrinker {
   }
 
   static std::optional<Scenario> read_back(const Scenario& scenario) {
-    std::optional<Scenario> read = read_scenario_json(to_json(scenario), scenario.file, "").scenario;
+    std::optional<Scenario> read =
+        read_scenario_json(to_json(scenario), scenario.file, "", scenario.lock_command).scenario;
     if (read) read->name = scenario.name;
     return read;
   }

@@ -39,7 +39,8 @@ PlannedExperiment plan_experiment(Json values, const std::string& file, SweepPla
     Json tried = values;
     const bool is_common = change.pointer == "/seed" || covers("/experiment", change.pointer);
     if (!is_common && change.pointer != variant_pointer) continue;
-    if (std::optional<Problem> problem = make_change(change, is_common ? values : tried)) problems.add(*problem);
+    if (std::optional<Problem> problem = make_change(change, is_common ? values : tried, plan.lock_command))
+      problems.add(*problem);
   }
   plan.experiment = values.value("experiment", Json::object());
   values.erase("experiment");
@@ -58,7 +59,7 @@ PlannedExperiment plan_experiment(Json values, const std::string& file, SweepPla
 Json values_of_point(const SweepPlan& plan, const SweepPoint& point) {
   Json values = plan.scenario;
   values["experiment"] = plan.experiment;
-  for (const Change& change : point.changes) make_change(change, values);
+  for (const Change& change : point.changes) make_change(change, values, plan.lock_command);
   remove_experiment(values);
   return values;
 }

@@ -155,7 +155,7 @@ std::string key_with_questions(const SweepPlan& plan, std::string key, const std
 }
 
 std::string command_of(const SweepPlan& plan) {
-  std::string text = program_name() + " sweep " + shell_word(plan.file) + lock_command_flag() + fmt::format(" --runs {}", plan.runs);
+  std::string text = program_name() + " sweep " + shell_word(plan.file) + lock_command_flag(plan.lock_command) + fmt::format(" --runs {}", plan.runs);
   for (const Change& change : plan.changes) text += flag_of(change);
   const std::vector<Variation> of_file = experiment_of(plan).parameters;
   for (const Variation& variation : plan.vary)
@@ -182,7 +182,7 @@ std::string changes_of(const SweepPoint& point) {
 
 std::string replay_command(const SweepPlan& plan, const SweepPoint& point, std::uint64_t replication,
                            std::string_view command) {
-  std::string text = program_name() + fmt::format(" {} {}", command, shell_word(plan.file)) + lock_command_flag() + changes_of(point);
+  std::string text = program_name() + fmt::format(" {} {}", command, shell_word(plan.file)) + lock_command_flag(plan.lock_command) + changes_of(point);
   if (plan.until) text += " --until " + format_duration(*plan.until);
   return text + fmt::format(" --seed {}", replication_seed(point.scenario.seed, replication));
 }

@@ -40,6 +40,7 @@ struct SweepPlan {
   std::vector<std::string> questions;  ///< of --estimate, as typed; what the scenario expects of its numbers is asked too
   /// The file's key "experiment", or null. With one, `scenario` lacks it, and points_of() makes the changes of --with.
   Json experiment{};
+  LockCommand lock_command{};  ///< never written down: each rank, and each sweep that resumes a journal, is given its own
 
   bool is_experiment() const { return !experiment.is_null(); }
 };

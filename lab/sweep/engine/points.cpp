@@ -96,7 +96,7 @@ class PointMaker {
   ReadResult read(const Json& json) const {
     Json adapted;
     if (adapt_ != nullptr) adapt_(adapted = json);
-    return read_scenario_json(adapt_ != nullptr ? adapted : json, plan_.file, plan_.base_directory);
+    return read_scenario_json(adapt_ != nullptr ? adapted : json, plan_.file, plan_.base_directory, plan_.lock_command);
   }
 
   std::string place_of(const VariantSpec& variant) const {
@@ -110,7 +110,7 @@ class PointMaker {
     for (const Change& change : plan_.changes)
       if (!plan_.is_experiment() || covers("/experiment/variants", change.pointer)) common.changes.push_back(change);
     if (has_variants_) {
-      AppliedVariant applied = apply_variant(variant.overrides, json);
+      AppliedVariant applied = apply_variant(variant.overrides, json, plan_.lock_command);
       for (Problem& problem : read(json).problems) applied.problems.push_back(std::move(problem));
       if (!applied.problems.empty())
         return result_.problems.push_back(format_problems(place_of(variant), applied.problems));
@@ -129,7 +129,7 @@ class PointMaker {
       const Change& change = changes[i];
       if (i >= late_changes_.size() && is_decided_by(variant, change.pointer)) {
         point.not_applying.push_back(change.pointer);
-      } else if (const std::optional<Problem> problem = make_change(change, json)) {
+      } else if (const std::optional<Problem> problem = make_change(change, json, plan_.lock_command)) {
         (has_variants_ ? impossible_ : problems).push_back(*problem);
         if (has_variants_) point.not_applying.push_back(change.pointer);
       } else {

@@ -35,6 +35,7 @@ std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, con
   for (const ProbabilityExpectation& expectation : scenario.expect.probabilities) {
     SweepPlan plan;
     plan.file = scenario.file;
+    plan.lock_command = scenario.lock_command;
     plan.until = options.until;
     plan.runs = scenario.expect.runs;
     plan.hit = expectation.check ? static_cast<std::size_t>(*expectation.check) : any_check;
@@ -83,7 +84,7 @@ std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, con
     doubt_identical_runs(one, report.figures.front(), scenario.expect);
     apply_caveats(one, caveats);
     if (one.outcome == failed && expectation.claim.below && !check.examples.empty())
-      one.command = fmt::format("{} run {}{} --seed {}", program_name(), shell_word(scenario.file) + lock_command_flag(),
+      one.command = fmt::format("{} run {}{} --seed {}", program_name(), shell_word(scenario.file) + lock_command_flag(scenario.lock_command),
                                 options.changes, replication_seed(points.front().scenario.seed, check.examples.front()));
     const std::vector<std::uint64_t>& unfired = report.figures.front().unfired_faults;
     for (analysis::Caveat& caveat : caveats)

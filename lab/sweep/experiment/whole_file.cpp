@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "algorithms/command/child/lock_command.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "lab/report/changed_run.hpp"
 #include "lab/scenario/cost/costs.hpp"
@@ -19,7 +18,8 @@ namespace lockstep::experiment {
 namespace {
 
 void add_experiment(Summary& summary, const Scenario& scenario, const ManyRuns& asked) {
-  const PlannedExperiment planned = plan_experiment(asked.values, scenario.file, {.changes = asked.changes});
+  const PlannedExperiment planned =
+      plan_experiment(asked.values, scenario.file, {.changes = asked.changes, .lock_command = scenario.lock_command});
   if (!planned.problems.empty()) throw RunError(fmt::format("{}", fmt::join(planned.problems, "")));
   Schedule schedule(planned.plan, std::vector<std::vector<Batch>>(planned.points.size()));
   CrewWatcher watcher{.should_stop = asked.is_interrupted};
@@ -58,14 +58,15 @@ void add_own_run(SweepReport& report, std::size_t jobs, const std::function<bool
   });
   Json values = plan.scenario;
   if (is_asked && plan.is_experiment())
-    for (const Change& change : plan.changes) make_change(change, values);
+    for (const Change& change : plan.changes) make_change(change, values, plan.lock_command);
   const Json expect = values.value("expect", Json::object());
   if (expect.size() == expect.count("caveats") || is_interrupted()) return;
   // The stored runs of another version, and the runs of a changed scenario, are not about today's run of the file.
   const bool is_as_written = (plan.changes.empty() || is_asked) && report.provenance.empty();
-  const ReadResult read = is_as_written ? read_scenario_json(values, plan.file, plan.base_directory) : ReadResult();
+  const ReadResult read =
+      is_as_written ? read_scenario_json(values, plan.file, plan.base_directory, plan.lock_command) : ReadResult();
   // Journals can be merged where their lock's program is missing.
-  const bool lacks_lock = read.scenario && read.scenario->algorithm.name == command_algorithm && lock_command().empty();
+  const bool lacks_lock = read.scenario && read.scenario->algorithm.name == command_algorithm && !plan.lock_command;
   if (!read.scenario || lacks_lock) {
     if (expect.size() > expect.count("caveats") + expect.count("never"))
       report.own_run = {{.text = "what the file expects of its own run",

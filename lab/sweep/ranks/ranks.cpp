@@ -133,7 +133,7 @@ class MpiRanks : public Ranks {
     return std::nullopt;
   }
 
-  bool help(std::size_t jobs) override {
+  bool help(std::size_t jobs, const LockCommand& command) override {
     std::string text;
 
     mpi::broadcast(world_, text, first_rank);
@@ -142,6 +142,7 @@ class MpiRanks : public Ranks {
     std::vector<SweepPoint> points;
     const auto take_plan = [&](const Json& json) {
       plan = plan_from(json);
+      if (plan) plan->lock_command = command;
       points = plan ? points_of(*plan).points : std::vector<SweepPoint>();
       world_.send(first_rank, tag_to_first, Json{{"points", hash_of(points)}}.dump());
     };

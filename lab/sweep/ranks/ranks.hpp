@@ -23,7 +23,7 @@ class Ranks : public RemoteCrew {
   /// The first rank tells the others what to do. If it never does, its destructor sends them home.
   virtual void share(const SweepPlan& plan, const std::vector<SweepPoint>& points) = 0;
   /// The other ranks work here until the first one is done. False when they could not.
-  virtual bool help(std::size_t jobs) = 0;
+  virtual bool help(std::size_t jobs, const LockCommand& command) = 0;
 
   /// For work that is divided in advance: this rank's share.
   virtual Shard shard() const { return {}; }

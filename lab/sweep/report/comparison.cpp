@@ -74,7 +74,7 @@ ComparedRow row_of(std::string_view what, const PairedNumbers& all, const Compar
 }
 
 std::string replay(const Comparison& comparison, const ComparedSide& side, std::uint64_t replication) {
-  return program_name() + " run " + shell_word(side.file) + lock_command_flag() + changes_of(side) +
+  return program_name() + " run " + shell_word(side.file) + lock_command_flag(side.scenario.lock_command) + changes_of(side) +
          (comparison.until ? " --until " + format_duration(*comparison.until) : "") +
          fmt::format(" --seed {}", replication_seed(comparison.seed, replication));
 }
@@ -200,7 +200,7 @@ std::string words_of_pairing(const Comparison& comparison) {
 }
 
 std::string command_of(const Comparison& comparison) {
-  std::string text = program_name() + " compare " + shell_word(comparison.sides[0].file) + lock_command_flag();
+  std::string text = program_name() + " compare " + shell_word(comparison.sides[0].file) + lock_command_flag(comparison.sides[0].scenario.lock_command);
   if (comparison.sides[1].file != comparison.sides[0].file) text += " " + shell_word(comparison.sides[1].file);
   for (const ComparedSide& side : comparison.sides) {
     std::string changes;

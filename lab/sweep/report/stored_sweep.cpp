@@ -26,7 +26,8 @@ void replace_measurement_files(Json& json) {
 
 Json scenario_at(const SweepPlan& plan, const SweepPoint& point) {
   Json scenario = plan.scenario;
-  for (std::size_t i = 0; i < plan.vary.size(); ++i) make_change({plan.vary[i].pointer, point.values[i]}, scenario);
+  for (std::size_t i = 0; i < plan.vary.size(); ++i)
+    make_change({plan.vary[i].pointer, point.values[i]}, scenario, plan.lock_command);
   return scenario;
 }
 

@@ -109,10 +109,10 @@ bool remove_below(Json& values, const std::string& pointer, const std::vector<st
 
 }  // namespace
 
-Json experiment_file_at(const std::string& path) {
+Json experiment_file_at(const std::string& path, const LockCommand& command) {
   std::error_code error;
   if (!std::filesystem::is_regular_file(path, error)) return nullptr;  // a pipe cannot be read twice
-  const Json values = read_values_of_file(path).json.value_or(Json());
+  const Json values = read_values_of_file(path, command).json.value_or(Json());
   return values.contains("experiment") ? values : Json();
 }
 

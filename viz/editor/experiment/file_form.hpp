@@ -7,12 +7,13 @@
 #include <string>
 #include <vector>
 
+#include "algorithms/command/child/lock_command.hpp"
 #include "lab/input/json_text.hpp"
 
 namespace lockstep::viz {
 
 /// The file's values; null unless it has an experiment.
-Json experiment_file_at(const std::string& path);
+Json experiment_file_at(const std::string& path, const LockCommand& command = {});
 
 /// Does nothing if `from` has none.
 void copy_experiment(const Json& from, Json& to);

@@ -43,11 +43,12 @@ void ExperimentRunner::run_all(const std::shared_ptr<const PlannedExperiment>& p
   publish();
 }
 
-void ExperimentRunner::start(Json values, std::string file) {
+void ExperimentRunner::start(Json values, std::string file, LockCommand command) {
   state_ = {};
   is_busy_ = true;
-  worker_.order([values = std::move(values), file = std::move(file)](auto& desk) {
-    const auto planned = std::make_shared<const PlannedExperiment>(plan_experiment(values, file));
+  worker_.order([values = std::move(values), file = std::move(file), command = std::move(command)](auto& desk) {
+    const auto planned =
+        std::make_shared<const PlannedExperiment>(plan_experiment(values, file, {.lock_command = command}));
     if (!planned->problems.empty()) return desk.publish({.problems = fmt::to_string(fmt::join(planned->problems, ""))});
     try {
       run_all(planned, desk);

@@ -19,7 +19,7 @@ using ResultsPtr = std::shared_ptr<const ExperimentResults>;
 
 class ExperimentRunner {
  public:
-  void start(Json values, std::string file);
+  void start(Json values, std::string file, LockCommand command = {});
   /// The results so far stay.
   void stop();
   void pump();
