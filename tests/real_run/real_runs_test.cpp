@@ -136,8 +136,8 @@ TEST_CASE("a real run's file may be saved in any way, and has the violations tha
   for (const std::string& saved : {text, windows, utf16, text.substr(0, text.size() - 1)}) {
     const real::ReadRun read = read_back(saved, scenario);
     CAPTURE(read.problem);
-    CHECK((read.run && read.run->trace.scenario_role() == ScenarioRole::guides && read.run->trace.digest() == real.trace.digest() &&
-           read.run->violations.size() == real.violations.size()));
+    CHECK((read.run && read.run->trace.scenario_role() == ScenarioRole::guides &&
+           read.run->trace.digest() == real.trace.digest() && read.run->violations.size() == real.violations.size()));
   }
 }
 
