@@ -127,7 +127,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
   const std::string file = !names_file ? options.out
                                        : scenario->name + (options.real.empty() ? "" : "-real") +
                                              (options.occasion.empty() ? "" : "-" + options.occasion) + ".svg";
-  const bool is_real_run = !options.real.empty() || (stored && !stored->run->test_failure);
+  const bool is_real_run = !options.real.empty() || (stored && stored->run->trace.scenario_role() == ScenarioRole::guides);
   const FileKind kind = is_real_run && wanted.format == ExportFormat::jsonl ? FileKind::real_run : kind_of(wanted.format);
   note_input(options.real);
   if (const auto problem = check_outputs({{names_file ? "the picture" : "--out", file, kind}})) return refuse(console, "export", *problem);
@@ -135,7 +135,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
     return become_viewer(context, "export", arguments_of(options), "--out timeline.svg writes the same timeline as SVG");
 
   set_replay_hint(
-      program_name() + fmt::format(" run {} --seed {}", scenario->file + lock_command_flag(), parsed.options.seed.value_or(scenario->seed)));
+      program_name() + fmt::format(" run {} --seed {}", scenario->file + lock_command_flag(context.lock_command()), parsed.options.seed.value_or(scenario->seed)));
   RunOptions detailed = parsed.options;
   detailed.records_details = true;
   const real::ReadRun read = stored                 ? real::ReadRun{stored->run, ""}

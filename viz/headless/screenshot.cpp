@@ -18,6 +18,7 @@ int take_screenshot(const ScreenshotOptions& options) {
   robot.model().host.is_scripted = !options.script.empty();
   robot.model().display.theme = options.theme;
   robot.model().host.catalogue = options.catalogue;
+  robot.session().lock_command = options.lock_command;
   robot.model().comparison.real = options.real;
   robot.model().host.course = options.course;
   if (options.presents) robot.model().show_only_stage();

@@ -95,14 +95,17 @@ void add_fault_actions(ActionList& list, const LabDeskPtr& lab) {
     model.notice = fmt::format("there is no fault {}", index);
   });
   list.add(action::place_fault, [lab](Model& model, const FaultTool& tool, const std::string& process, TrueTime at) {
-    lab->apply(model,
-               [&](const Json& scenario) { return with_fault_placed(scenario, tool.name, process, at.since_zero()); });
+    lab->apply(model, [&](const Json& scenario) {
+      return with_fault_placed(scenario, tool.name, process, at.since_zero(), lab->lock_command());
+    });
   });
   // The steps of one drag are one step of Undo.
   const auto drag_of = [](std::size_t index) { return fmt::format("fault {}", index); };
   list.add(action::move_fault, [=](Model& model, std::size_t index, Duration at, const std::string& process) {
     lab->apply(
-        model, [&](const Json& scenario) { return with_fault_moved(scenario, index, at, process); }, drag_of(index));
+        model,
+        [&](const Json& scenario) { return with_fault_moved(scenario, index, at, process, lab->lock_command()); },
+        drag_of(index));
   });
   list.add(action::stretch_fault, [=](Model& model, std::size_t index, Duration length) {
     lab->apply(

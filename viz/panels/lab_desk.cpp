@@ -169,8 +169,8 @@ void LabDesk::run_current() {
   shows_current_ = false;
   meter_ = std::make_shared<Meter>();
   runner_.order([json = without_old_text(branches_.root(), branches_.json()), branch = branches_.current(), file = file_, meter = meter_,
-                 is_move = is_by_hand_](auto& desk) {
-    ReadResult read = read_scenario_json(json, file, directory_of(file));
+                 is_move = is_by_hand_, command = lock_command()](auto& desk) {
+    ReadResult read = read_scenario_json(json, file, directory_of(file), command);
     if (!read.scenario) return desk.publish({branch, nullptr, format_problems(file, read.problems)});
     if (desk.is_outdated()) return;
     try {
@@ -291,7 +291,7 @@ std::string LabDesk::set(const Change& change, const std::string& gesture) {
   if (branches_.is_empty()) return "nothing is open";
   Json json = branches_.json();
   use_filed_form(rules(), change.pointer, branches_.root(), json);
-  if (const auto problem = make_change(change, json)) return problem->pointer + ": " + message_of(*problem);
+  if (const auto problem = make_change(change, json, lock_command())) return problem->pointer + ": " + message_of(*problem);
   std::string name = change.pointer.substr(1);
   for (const Parameter& parameter : parameters_)
     if (parameter.pointer == change.pointer) name = parameter.group + ", " + parameter.label;
@@ -336,8 +336,8 @@ void LabDesk::search_violation() {
   if (branches_.is_empty()) return;
   search_ = SeedSearch{};
   constexpr std::uint64_t most = 100'000;
-  seeds_.order([json = branches_.json(), file = file_, from = seed()](auto& desk) {
-    const ReadResult read = read_scenario_json(json, file, directory_of(file));
+  seeds_.order([json = branches_.json(), file = file_, from = seed(), command = lock_command()](auto& desk) {
+    const ReadResult read = read_scenario_json(json, file, directory_of(file), command);
     if (!read.scenario) return;
     search_seed(
         *read.scenario, from, most, [&desk] { return desk.is_outdated(); },
@@ -413,7 +413,7 @@ void LabDesk::end_visit(Model& model) {
 void LabDesk::find_failure() {
   if (!has_scenario()) return;
   if (!shows_current_ || !(rules().has_fault_model || has_counterexample()))
-    return diagnosis_.find_failure(branches_.json(), file_);
+    return diagnosis_.find_failure(branches_.json(), file_, lock_command());
   wants_counterexample_ = true;
   if (changes_ == 0 && !reviewer_.review()) reviewer_.start(branches_.json(), shown_);
 }
@@ -426,11 +426,11 @@ void LabDesk::show_counterexample() {
 }
 
 void LabDesk::explain_failure() {
-  if (has_scenario()) diagnosis_.explain(branches_.json(), file_);
+  if (has_scenario()) diagnosis_.explain(branches_.json(), file_, lock_command());
 }
 
 void LabDesk::shrink_failure() {
-  if (has_scenario()) diagnosis_.shrink(branches_.json(), file_);
+  if (has_scenario()) diagnosis_.shrink(branches_.json(), file_, lock_command());
 }
 
 void LabDesk::take_shrunk() {

@@ -183,7 +183,7 @@ struct Model {
   /// Its scenario has not been opened yet.
   bool awaits_start() const { return screens.start() != nullptr && screens.start()->opening > openings; }
   /// The run was read from a file, so nothing can be changed in it.
-  bool is_read_only() const { return has_run() && whole_run()->run.is_real; }
+  bool is_read_only() const { return has_run() && !whole_run()->trace().is_repeatable(); }
   /// Otherwise Save writes a copy and nothing asks: a browser only downloads, and a script cannot answer.
   bool edits_in_place() const;
   bool has_recent_work() const { return !drafts.earlier.empty() || !files.recent.empty(); }

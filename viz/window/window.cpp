@@ -100,6 +100,7 @@ class Window {
       session_ = &session;
       app.model.display.theme = options_.theme;
       app.model.host.catalogue = options_.catalogue;
+      session.lock_command = options_.lock_command;
       app.model.comparison.real = options_.real;
       app.model.host.course = options_.course;
       if (options_.presents) app.model.show_only_stage();
