@@ -14,7 +14,7 @@ void ActionQueue::add(Json& answer) {
       pending.push_back({kind, std::move(fields)});
       continue;
     }
-    const std::optional<std::string> bytes = protocol::bytes_of_text(fields.at("bytes"));
+    const std::optional<std::string> bytes = protocol::bytes_of_text(fields.at("bytes").get<std::string>());
     if (!bytes) throw RunError("the adapter has sent a character beyond U+00FF in \"bytes\"");
     fields.erase("bytes");
     if (!is_sql(fields.at("socket"))) {

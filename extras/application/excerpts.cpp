@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "sim/kernel/utf8.hpp"
+
 namespace lockstep::application {
 namespace {
 
@@ -27,7 +29,7 @@ class KeptParts {
     constexpr std::string_view dots = "...";
     std::string out;
     for (std::size_t from = 0, to = 0; from < text_.size(); from = to) {
-      while (to < text_.size() && (is_kept_[to] == is_kept_[from] || (text_[to] & 0xc0) == 0x80)) ++to;
+      while (to < text_.size() && (is_kept_[to] == is_kept_[from] || !utf8::begins_character(text_[to]))) ++to;
       if (is_kept_[from] || to - from <= dots.size())
         out += text_.substr(from, to - from);
       else

@@ -2,8 +2,10 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <system_error>
 
 namespace lockstep {
@@ -20,7 +22,13 @@ FileBytes read_bytes(const std::string& path, std::size_t bytes_max = SIZE_MAX);
 /// The same for a user's file, which no output of this command may then replace.
 FileBytes read_input(const std::string& path, std::size_t bytes_max = SIZE_MAX);
 
-/// A user's file as measuring::plain_text() gives it. Nothing: it cannot be read.
+/// For a limit that depends on the format: reads `head_bytes`, and then up to `bytes_max` of them. A pipe cannot be
+/// opened twice.
+FileBytes read_input(const std::string& path, std::size_t head_bytes,
+                     const std::function<std::size_t(std::string_view head)>& bytes_max);
+
+/// A user's text file, whether in UTF-8, UTF-16 or Latin-1, as measuring::plain_text() gives it. JSON goes to
+/// parse_json() as bytes instead. Nothing: it cannot be read.
 std::optional<std::string> read_text(const std::string& path, std::size_t bytes_max = SIZE_MAX);
 
 }  // namespace lockstep

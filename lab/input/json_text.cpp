@@ -8,6 +8,7 @@
 #include "lab/input/limits.hpp"
 #include "lab/input/plain_text.hpp"
 #include "lab/input/scanning.hpp"
+#include "sim/kernel/utf8.hpp"
 
 namespace lockstep {
 namespace {
@@ -19,7 +20,7 @@ std::string place_of(std::string_view text, std::size_t offset) {
     if (text[i] == '\n') {
       ++line;
       column = 1;
-    } else if ((static_cast<unsigned char>(text[i]) & 0xC0) != 0x80) {
+    } else if (utf8::begins_character(text[i])) {
       ++column;
     }
   }

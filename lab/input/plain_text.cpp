@@ -3,6 +3,7 @@
 #include <boost/locale/encoding_utf.hpp>
 
 #include "lab/input/scanning.hpp"
+#include "sim/kernel/utf8.hpp"
 
 namespace lockstep::measuring {
 namespace {
@@ -21,17 +22,6 @@ std::string from_utf16(std::string_view bytes) {
   return boost::locale::conv::utf_to_utf<char>(units);
 }
 
-/// Removes one character from the front. A byte that begins no UTF-8 sequence is taken for Latin-1.
-char32_t take_character(std::string_view& text) {
-  namespace utf = boost::locale::utf;
-  const char* next = text.data();
-  const utf::code_point decoded = utf::utf_traits<char>::decode(next, text.data() + text.size());
-  const bool valid = decoded != utf::illegal && decoded != utf::incomplete;
-  const char32_t character = valid ? decoded : static_cast<unsigned char>(text[0]);
-  text.remove_prefix(valid ? static_cast<std::size_t>(next - text.data()) : 1);
-  return character;
-}
-
 std::string with_plain_spacing(std::string_view rest) {
   std::string text;
   text.reserve(rest.size());
@@ -42,7 +32,7 @@ std::string with_plain_spacing(std::string_view rest) {
     text += rest.substr(0, static_cast<std::size_t>(special - rest.data()));
     rest.remove_prefix(static_cast<std::size_t>(special - rest.data()));
     if (rest.empty()) break;
-    switch (const char32_t character = take_character(rest)) {
+    switch (const char32_t character = utf8::take(rest).code) {
       case '\r':
         // `paste` leaves the CR of a CRLF file in front of a separator.
         if (rest.substr(0, 1).find_first_of("\n,;\t") != 0 || !contains(rest.substr(0, 4096), "\n")) text += '\n';
@@ -58,7 +48,7 @@ std::string with_plain_spacing(std::string_view rest) {
       case 0xFEFF:  // byte order mark
         break;
       default:
-        boost::locale::utf::utf_traits<char>::encode(character, std::back_inserter(text));
+        utf8::append(text, character);
     }
   }
   return text;

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "sim/kernel/ascii.hpp"
+#include "sim/kernel/utf8.hpp"
 
 namespace lockstep {
 
@@ -17,9 +18,7 @@ inline std::string portable_file_stem(std::string text) {
   };
   std::replace_if(text.begin(), text.end(), is_forbidden, '_');
   text.erase(0, text.find_first_not_of('.'));
-  std::size_t end = std::min(text.size(), bytes_max);
-  while (end < text.size() && end > 0 && (text[end] & 0xC0) == 0x80) --end;  // not inside a character of UTF-8
-  text.resize(end);
+  text.resize(utf8::head(text, bytes_max).size());
   // On Windows these are devices, whatever their extension.
   std::string first = lower(trimmed(std::string_view(text).substr(0, text.find('.'))));
   if (first.size() == 4 && first.back() >= '0' && first.back() <= '9') first.back() = '1';

@@ -3,22 +3,13 @@
 #include <algorithm>
 
 #include "lab/input/limits.hpp"
+#include "sim/kernel/utf8.hpp"
 
 namespace lockstep {
 namespace {
 
 constexpr std::size_t shown_bytes = 60;
 constexpr std::size_t aligned_columns = 48;
-
-bool continues_a_character(char c) { return (static_cast<unsigned char>(c) & 0xC0) == 0x80; }
-
-std::size_t columns(std::string_view text) {
-  std::size_t result = 0;
-  for (const char c : text) {
-    if (!continues_a_character(c)) ++result;
-  }
-  return result;
-}
 
 /// Control characters as \u001b, everything else as it is.
 std::string escaped(std::string_view text, bool quotes_too) {
@@ -44,9 +35,7 @@ std::string escaped(std::string_view text, bool quotes_too) {
 
 std::string shortened(std::string_view text, std::size_t bytes) {
   if (text.size() <= bytes) return std::string(text);
-  std::size_t end = bytes;
-  while (end > 0 && continues_a_character(text[end])) --end;
-  return std::string(text.substr(0, end)) + "...";
+  return std::string(utf8::head(text, bytes)) + "...";
 }
 
 }  // namespace
@@ -54,9 +43,8 @@ std::string shortened(std::string_view text, std::size_t bytes) {
 std::string quote(std::string_view text) { return '"' + escaped(shortened(text, shown_bytes), true) + '"'; }
 
 std::string quote_path(std::string_view path) {
-  std::size_t begin = path.size() - std::min(path.size(), 4 * shown_bytes);
-  while (begin > 0 && begin < path.size() && continues_a_character(path[begin])) ++begin;
-  return (begin > 0 ? "\"..." : "\"") + escaped(path.substr(begin), false) + '"';
+  const std::string_view shown = utf8::tail(path, 4 * shown_bytes);
+  return (shown.size() < path.size() ? "\"..." : "\"") + escaped(shown, false) + '"';
 }
 
 std::string message_of(const Problem& problem) {
@@ -78,11 +66,11 @@ std::string format_problems(std::string_view file, const std::vector<Problem>& p
   std::size_t width = 0;
   for (const Problem& problem : problems) {
     places.push_back(problem.pointer.empty() ? "(file)" : escaped(shortened(problem.pointer, 4 * shown_bytes), false));
-    const std::size_t own = columns(places.back());
+    const std::size_t own = utf8::length(places.back());
     if (own <= aligned_columns) width = std::max(width, own);
   }
   for (std::size_t i = 0; i < problems.size(); ++i) {
-    const std::size_t own = columns(places[i]);
+    const std::size_t own = utf8::length(places[i]);
     text += "  " + places[i] + std::string(own < width ? width - own : 0, ' ') + "  " + message_of(problems[i]) + '\n';
   }
   return text;

@@ -2,12 +2,9 @@
 
 #include <fmt/format.h>
 
-#include <cerrno>
-#include <cstring>
 #include <filesystem>
-#include <fstream>
 
-#include "lab/input/input_log.hpp"
+#include "lab/input/file_reading.hpp"
 #include "lab/input/limits.hpp"
 #include "lab/input/plain_text.hpp"
 #include "lab/measurements/foreign_formats.hpp"
@@ -88,29 +85,21 @@ MeasurementsResult read_measurements_text(std::string_view text, std::string_vie
 }
 
 MeasurementsResult read_measurements_file(const std::string& path, const MeasurementOptions& options) {
-  const auto unreadable = [&path] {
-    const std::string reason = std::strerror(errno);
-    return no_measurements("a file of measurements",
-                           fmt::format("{}, which cannot be read ({})", quote_path(path), reason));
-  };
-  note_input(path);
-  std::ifstream input(path, std::ios::binary);
-  if (!input) return unreadable();
-  std::string text;
-  const auto read_more = [&] {
-    const std::size_t before = text.size();
-    text.resize(before + detection_bytes);
-    input.read(text.data() + before, detection_bytes);
-    text.resize(before + static_cast<std::size_t>(input.gcount()));
-  };
-  read_more();
-  const bool is_log = gc_log_parser_for(measuring::plain_text(text)) != nullptr;
-  const std::size_t limit = is_log ? gc_log_bytes : limits::csv_bytes;
   std::error_code has_no_size;  // a pipe is read up to the limit
   const std::uintmax_t size = std::filesystem::file_size(path, has_no_size);
-  const bool too_large = !has_no_size && size > limit;
-  while (!too_large && input && text.size() <= limit) read_more();
-  if (input.bad()) return unreadable();
+  bool is_log = false, too_large = false;
+  std::size_t limit = 0;
+  const FileBytes read = read_input(path, detection_bytes, [&](std::string_view head) {
+    is_log = gc_log_parser_for(measuring::plain_text(head)) != nullptr;
+    limit = is_log ? gc_log_bytes : limits::csv_bytes;
+    too_large = !has_no_size && size > limit;
+    return too_large ? 0 : limit + 1;
+  });
+  if (read.error) {
+    return no_measurements("a file of measurements",
+                           fmt::format("{}, which cannot be read ({})", quote_path(path), read.error.message()));
+  }
+  const std::string& text = read.bytes;
   const std::string name = std::filesystem::path(path).filename().string();
   if (too_large || text.size() > limit) {
     const std::string head = measuring::plain_text(std::string_view(text).substr(0, detection_bytes));

@@ -13,8 +13,8 @@ std::optional<StoredRun> read_stored_run(const std::string& path) {
   if (values.json)
     return values.json->contains("application_failure") ? std::optional(run_of_saved_failure(*values.json, path))
                                                         : std::nullopt;
-  std::string start = read_bytes(path, std::size_t{1} << 16).bytes;
-  std::erase_if(start, [](char c) { return c == '\0' || c == ' '; });  // also of UTF-16
+  std::string start = read_text(path, std::size_t{1} << 16).value_or("");
+  std::erase(start, ' ');
   if (start.find("\"real\":true") == std::string::npos) return std::nullopt;
   return read_run_file(path);
 }

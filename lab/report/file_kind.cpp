@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <fstream>
 
 #include "lab/input/file_reading.hpp"
 #include "lab/input/json_text.hpp"
@@ -48,7 +47,7 @@ bool has_line_of_trace(std::string_view head) {
 }
 
 bool has_all_keys(const std::string& path, std::initializer_list<const char*> keys) {
-  const Json values = Json::parse(std::ifstream(path, std::ios::binary), nullptr, false);
+  const Json values = Json::parse(read_bytes(path).bytes, nullptr, false);
   return std::all_of(keys.begin(), keys.end(), [&](const char* key) { return values.contains(key); });
 }
 

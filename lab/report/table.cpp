@@ -3,21 +3,16 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/kernel/utf8.hpp"
+
 namespace lockstep {
 namespace {
-
-bool continues_a_character(char c) { return (static_cast<unsigned char>(c) & 0xC0) == 0x80; }
 
 constexpr std::string_view gap = "  ";
 
 }  // namespace
 
-std::size_t columns_of(std::string_view text) {
-  std::size_t columns = 0;
-  for (const char c : text)
-    if (!continues_a_character(c)) ++columns;
-  return columns;
-}
+std::size_t columns_of(std::string_view text) { return utf8::length(text); }
 
 std::string shortened(std::string_view text, std::size_t columns) {
   if (columns_of(text) <= columns) return std::string(text);
@@ -25,7 +20,7 @@ std::string shortened(std::string_view text, std::size_t columns) {
   std::string result;
   std::size_t used = 0;
   for (const char c : text) {
-    if (!continues_a_character(c)) {
+    if (utf8::begins_character(c)) {
       if (used == kept) break;
       ++used;
     }

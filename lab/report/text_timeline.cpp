@@ -12,6 +12,7 @@
 #include "lab/report/table.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/check/words.hpp"
+#include "sim/kernel/utf8.hpp"
 
 namespace lockstep {
 namespace {
@@ -238,9 +239,7 @@ class TextTimeline {
   /// Names that are alike differ at their ends.
   static std::string label_text(const std::string& label) {
     if (columns_of(label) <= label_max) return label;
-    std::size_t tail = label.size() - 12;
-    while (tail < label.size() && (label[tail] & 0xC0) == 0x80) ++tail;  // not inside a character
-    return shortened(label, label_max - 12) + label.substr(tail);
+    return shortened(label, label_max - 12).append(utf8::tail(label, 12));
   }
 
   void add(std::vector<Row> rows, std::string_view noun) {

@@ -43,3 +43,17 @@ TEST_CASE("stories that nobody has put in order come at the end of their folder'
   CHECK(topics[2].title == "2-b");
   CHECK(topics[2].files.size() == 2);
 }
+
+TEST_CASE("the list of lessons may be saved by a Windows editor", "[lessons]") {
+  const std::filesystem::path folder = std::filesystem::temp_directory_path() / ("lockstep-order-" + std::to_string(getpid()));
+  std::filesystem::create_directories(folder);
+  for (const char* scenario : {"a.json", "b.json"}) std::ofstream(folder / scenario) << "{}";
+  std::string utf16 = "\xFF\xFE";
+  for (const char c : std::string("First\r\n  \r\n  b\r\n  a\r\n")) utf16 += {c, '\0'};
+  std::ofstream(folder / "lessons.txt", std::ios::binary) << utf16;
+  const std::vector<Topic> topics = topics_of(folder.string());
+  std::filesystem::remove_all(folder);
+  REQUIRE(topics.size() == 1);
+  CHECK(topics[0].title == "First");
+  CHECK(stem_of(topics[0].files.at(0)) == "b");
+}

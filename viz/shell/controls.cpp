@@ -2,15 +2,15 @@
 
 #include <algorithm>
 
+#include "sim/kernel/utf8.hpp"
+
 namespace lockstep::viz {
 
 std::string cut_to(const FontMetrics& metrics, Face face, std::string text, float wide) {
   if (metrics.width(face, text) <= wide) return text;
   text.resize(std::min<std::size_t>(text.size(), 2000));
-  while (!text.empty() && metrics.width(face, text + "\u2026") > wide) {
-    while (text.size() > 1 && (static_cast<unsigned char>(text.back()) & 0xC0) == 0x80) text.pop_back();
-    text.pop_back();
-  }
+  while (!text.empty() && metrics.width(face, text + "\u2026") > wide)
+    text.resize(utf8::head(text, text.size() - 1).size());
   return text + "\u2026";
 }
 

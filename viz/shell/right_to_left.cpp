@@ -4,6 +4,8 @@
 #include <array>
 #include <vector>
 
+#include "sim/kernel/utf8.hpp"
+
 namespace lockstep::viz {
 namespace {
 
@@ -36,8 +38,7 @@ bool may_begin_right_to_left(char byte) {
 /// The Hebrew or Arabic letter in the first two bytes, or zero.
 unsigned right_to_left_letter(std::string_view text) {
   if (text.size() < 2 || !may_begin_right_to_left(text[0])) return 0;
-  const unsigned code =
-      (static_cast<unsigned char>(text[0]) & 0x1FU) << 6U | (static_cast<unsigned char>(text[1]) & 0x3FU);
+  const unsigned code = utf8::take(text).code;
   const bool is_digit = (code >= 0x660 && code <= 0x669) || (code >= 0x6F0 && code <= 0x6F9);
   return code >= 0x590 && !is_digit ? code : 0;
 }
@@ -48,9 +49,7 @@ void append_reversed(const std::vector<ArabicForms>& word, std::string& out) {
   };
   for (std::size_t i = word.size(); i-- > 0;) {
     const unsigned code = word[i].isolated + (joins_previous(i) ? 1U : 0U) + (joins_previous(i + 1) ? 2U : 0U);
-    if (code >= 0x800) out += static_cast<char>(0xE0U | code >> 12U);
-    out += static_cast<char>((code >= 0x800 ? 0x80U : 0xC0U) | (code >> 6U & 0x3FU));
-    out += static_cast<char>(0x80U | (code & 0x3FU));
+    utf8::append(out, code);
   }
 }
 

@@ -1,8 +1,8 @@
 // The errands that outlast the program: a student's progress, drafts and recent files. lab/teach/README.md defines
 // their files.
 #include <filesystem>
-#include <fstream>
 
+#include "lab/input/file_reading.hpp"
 #include "viz/document/disk.hpp"
 #include "viz/shell/errands.hpp"
 
@@ -12,7 +12,7 @@ namespace {
 constexpr const char* progress_file = "/progress-v1.json";
 
 Json stored_progress(const std::string& folder) {
-  const Json progress = folder.empty() ? Json() : Json::parse(std::ifstream(folder + progress_file), nullptr, false);
+  const Json progress = folder.empty() ? Json() : Json::parse(read_bytes(folder + progress_file).bytes, nullptr, false);
   return progress.is_object() ? progress : Json::object();
 }
 

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "sim/kernel/utf8.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::protocol {
@@ -179,12 +180,12 @@ bool greets_as_isolated(std::string_view line) {
 std::string json_of_text(std::string_view text) { return json_string(text, false); }
 std::string json_of_bytes(std::string_view bytes) { return json_string(bytes, true); }
 
-std::optional<std::string> bytes_of_text(const std::string& utf8) {
+std::optional<std::string> bytes_of_text(std::string_view text) {
   std::string bytes;
-  for (std::size_t i = 0; i < utf8.size(); ++i) {
-    const auto lead = static_cast<unsigned char>(utf8[i]);
-    if (lead > 0xc3) return std::nullopt;
-    bytes += lead < 0x80 ? utf8[i] : static_cast<char>(lead << 6 | (utf8[++i] & 0x3f));
+  while (!text.empty()) {
+    const char32_t code = utf8::take(text).code;
+    if (code > 0xFF) return std::nullopt;
+    bytes += static_cast<char>(code);
   }
   return bytes;
 }

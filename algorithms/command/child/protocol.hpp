@@ -47,6 +47,6 @@ bool greets_as_isolated(std::string_view line);
 std::string json_of_text(std::string_view text);
 std::string json_of_bytes(std::string_view bytes);
 /// The bytes that a parsed JSON string stands for. Nothing: it has a character beyond U+00FF.
-std::optional<std::string> bytes_of_text(const std::string& utf8);
+std::optional<std::string> bytes_of_text(std::string_view text);
 
 }  // namespace lockstep::protocol

@@ -97,8 +97,8 @@ std::string name_of_file(const std::string& path) { return std::filesystem::path
 /// Pauses, if it is a log or a metric of pauses, or its name or header says so.
 std::string key_for_file(const std::string& path) {
   constexpr std::size_t head_bytes = std::size_t{4} << 20;
-  std::string head = read_bytes(path, head_bytes).bytes;
-  if (head.size() == head_bytes) head.resize(head.rfind('\n') + 1);
+  std::string head = read_text(path, head_bytes).value_or("");
+  if (std::error_code error; std::filesystem::file_size(path, error) >= head_bytes) head.resize(head.rfind('\n') + 1);
   const std::string words = name_of_file(path) + " " + head.substr(0, std::min<std::size_t>(head.find('\n'), 500));
   if (boost::istarts_with(words, "gc") || boost::icontains(words, "pause")) return "pause";
   const MeasurementsResult pauses = read_measurements_text(head, path, {.wanted = Measured::pauses});

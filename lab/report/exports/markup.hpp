@@ -2,9 +2,10 @@
 // Inline, because the pictures and `choose` have no report library in common.
 #pragma once
 
-#include <boost/locale/utf.hpp>
 #include <string>
 #include <string_view>
+
+#include "sim/kernel/utf8.hpp"
 
 namespace lockstep::markup {
 
@@ -14,21 +15,15 @@ inline std::string xml_escaped(std::string_view text, char newline = '\n') {
   constexpr std::string_view reserved = "&<>\"'";
   constexpr std::string_view entities[] = {"&amp;", "&lt;", "&gt;", "&quot;", "&#39;"};
   std::string out;
-  namespace utf = boost::locale::utf;
-  for (auto next = text.begin(); next != text.end();) {
-    const auto start = next;
-    const char c = *start;
-    const utf::code_point code = utf::utf_traits<char>::decode(next, text.end());
-    const bool is_malformed = code == utf::illegal || code == utf::incomplete;
-    if (is_malformed) next = start + 1;
+  while (!text.empty()) {
+    const char c = text.front();
+    const auto [code, is_valid] = utf8::take(text);
     if (const std::size_t index = reserved.find(c); index != std::string_view::npos)
       out += entities[index];
-    else if (static_cast<unsigned char>(c) < 0x20)
+    else if (code < 0x20)
       out += c == '\n' ? newline : ' ';
-    else if (is_malformed || code == 0xFFFE || code == 0xFFFF)
-      out += "\uFFFD";
     else
-      out.append(start, next);
+      utf8::append(out, is_valid && code != 0xFFFE && code != 0xFFFF ? code : utf8::replacement);
   }
   return out;
 }

@@ -3,6 +3,8 @@
 #include <array>
 #include <cmath>
 
+#include "sim/kernel/utf8.hpp"
+
 namespace lockstep::picture {
 namespace {
 
@@ -30,7 +32,7 @@ float FontMetrics::width(Face face, std::string_view text) const {
   std::uint32_t thousandths = 0;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
-    if ((byte & 0xC0) == 0x80) continue;  // a letter of several bytes counts once
+    if (!utf8::begins_character(c)) continue;  // a letter of several bytes counts once
     if (face == Face::mono)
       thousandths += mono_width;
     else

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "sim/kernel/utf8.hpp"
+
 namespace lockstep::stage {
 namespace {
 
@@ -11,10 +13,8 @@ const picture::FontMetrics unit_letters(100);
 std::string cut_short(std::string text, Face face, float height, float wide) {
   if (width_of(text, face, height) <= wide + 0.5F) return text;
   text.resize(std::min<std::size_t>(text.size(), 400));
-  while (!text.empty() && width_of(text + "\u2026", face, height) > wide) {
-    while (text.size() > 1 && (static_cast<unsigned char>(text.back()) & 0xC0) == 0x80) text.pop_back();
-    text.pop_back();
-  }
+  while (!text.empty() && width_of(text + "\u2026", face, height) > wide)
+    text.resize(utf8::head(text, text.size() - 1).size());
   return text + "\u2026";
 }
 

@@ -2,8 +2,9 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <fstream>
+#include <sstream>
 
+#include "lab/input/file_reading.hpp"
 #include "lab/scenario/format/catalogue.hpp"
 #include "lab/scenario/format/reader.hpp"
 
@@ -32,9 +33,9 @@ std::vector<Topic> topics_of(const std::string& folder) {
   std::vector<std::string> files = scenarios_below(folder).files;
 
   std::vector<Topic> topics;
-  std::ifstream order(fs::path(folder) / "lessons.txt");
+  std::istringstream order(read_text((fs::path(folder) / "lessons.txt").string()).value_or(""));
   for (std::string line; std::getline(order, line);) {
-    if (line.empty() || line.front() == '#') continue;
+    if (line.find_first_not_of(' ') == std::string::npos || line.front() == '#') continue;
     if (line.front() != ' ') {
       topics.push_back(topic_in(line));
       continue;

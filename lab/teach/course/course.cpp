@@ -6,7 +6,6 @@
 #include "algorithms/user/user_locks.hpp"
 #include "lab/input/file_reading.hpp"
 #include "lab/input/limits.hpp"
-#include "lab/input/plain_text.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/link/untrusted.hpp"
 #include "lab/teach/course/fields.hpp"
@@ -93,10 +92,10 @@ class CourseReader {
   }
 
   std::string statement_in(const fs::path& file) {
-    const std::string bytes = read_input(file.string(), limits::scenario_bytes + 1).bytes;
-    if (bytes.empty() || bytes.size() > limits::scenario_bytes)
+    std::string text = read_text(file.string(), limits::scenario_bytes).value_or("");
+    if (std::error_code error; text.empty() || fs::file_size(file, error) > limits::scenario_bytes)
       report(file, {{"", "", "is missing, empty or larger than 1 MiB; it is the assignment's statement", ""}});
-    return measuring::plain_text(bytes);
+    return text;
   }
 
   void add_assignment(const fs::path& folder, const std::string& name) {

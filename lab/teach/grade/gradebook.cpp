@@ -10,6 +10,7 @@
 #include "lab/report/table.hpp"
 #include "lab/scenario/program_name.hpp"
 #include "lab/scenario/variation.hpp"
+#include "sim/kernel/utf8.hpp"
 
 namespace lockstep::grading {
 namespace {
@@ -29,7 +30,7 @@ std::size_t count_of(const std::vector<GradebookRow>& rows, GradeResult result) 
 /// One line of valid UTF-8, of characters that XML allows.
 std::string printable(const std::string& text) {
   constexpr std::size_t columns_max = 500;
-  std::string valid = Json::parse(compact_text(text)).get<std::string>();
+  std::string valid = utf8::repaired(text);
   for (const char* noncharacter : {"\xEF\xBF\xBE", "\xEF\xBF\xBF"}) boost::replace_all(valid, noncharacter, "?");
   return shortened(plain(valid), columns_max);
 }
