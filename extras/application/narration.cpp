@@ -9,6 +9,7 @@
 #include "extras/application/races.hpp"
 #include "lab/input/units.hpp"
 #include "lab/report/table.hpp"
+#include "sim/kernel/duration_text.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/trace/abbreviated.hpp"
 
@@ -54,7 +55,7 @@ Excerpt excerpt_of(const Step& step, std::string text, std::size_t columns) {
   return {std::move(text), columns - dots + (is_script ? more : 0), step.kind == Step::Kind::statement ? more : 0};
 }
 
-std::string time_text(Duration time) { return fmt::format("{}.{:04} s", time / 1s, time % 1s / 100us); }
+std::string time_text(Duration time) { return decimal_seconds(time, 4) + " s"; }
 
 /// By the number of steps before them. A request that a fault of its process overtakes is told where it began too.
 std::multimap<std::size_t, ToldStep> remarks_of(const Test& test, const RunRecord& run) {

@@ -7,7 +7,7 @@
 #include <cmath>
 
 #include "lab/report/plain_numbers.hpp"
-#include "sim/check/words.hpp"
+#include "sim/kernel/duration_text.hpp"
 
 namespace lockstep::choose {
 
@@ -45,18 +45,9 @@ std::string count_words(double count) {
   return fmt::format("{:.{}f}", count, -static_cast<int>(std::floor(std::log10(count / 0.95))));
 }
 
-std::string setting_words(Duration length) {
-  if (length >= 2h && length % 1h == 0s) return fmt::format("{} h", length / 1h);
-  if (length >= 2min && length % 30s == 0s) return fmt::format("{:g} min", ratio(length, 1min));
-  return length == 0s ? "0 s" : words_of(length);
-}
+std::string setting_words(Duration length) { return duration_text(length, DurationStyle::setting); }
 
-std::string about(Duration length) {
-  if (length >= 2h) return count_words(ratio(length, 1h)) + " h";
-  if (length >= 100s) return count_words(ratio(length, 1min)) + " min";
-  if (length >= 995ms) return count_words(ratio(length, 1s)) + " s";
-  return count_words(ratio(length, 1ms)) + " ms";
-}
+std::string about(Duration length) { return duration_text(length, DurationStyle::estimate); }
 
 std::string rate_words(Duration interval) {
   if (interval == Duration::max()) return "never";

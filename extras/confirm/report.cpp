@@ -17,6 +17,7 @@
 #include "lab/report/text_page.hpp"
 #include "lab/scenario/format/user_lock.hpp"
 #include "sim/check/words.hpp"
+#include "sim/kernel/duration_text.hpp"
 
 namespace lockstep::confirm {
 namespace {
@@ -31,7 +32,7 @@ std::string titles_of(const CheckSet& set) {
   return text;
 }
 
-std::string seconds_text(Duration length) { return fmt::format("{:.1f} s", static_cast<double>(length.count()) / 1e9); }
+std::string seconds_text(Duration length) { return decimal_seconds(length + 50ms, 1) + " s"; }
 
 std::string share_text(std::size_t part, std::size_t whole) {
   return fmt::format("{} of {} real run{}", part, whole, whole == 1 ? "" : "s");

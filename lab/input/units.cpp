@@ -7,6 +7,7 @@
 
 #include "sim/kernel/ascii.hpp"
 #include "lab/input/limits.hpp"
+#include "sim/kernel/duration_text.hpp"
 
 namespace lockstep {
 namespace {
@@ -162,43 +163,7 @@ ParsedDuration parse_duration(std::string_view text, Duration longest) {
   return {Duration(static_cast<std::int64_t>(scaled.value)), "", ""};
 }
 
-std::string format_duration(Duration duration) {
-  const bool negative = duration.count() < 0;
-  // Unsigned, so that the smallest duration has an absolute value too.
-  const std::uint64_t ns = negative ? std::uint64_t{0} - static_cast<std::uint64_t>(duration.count())
-                                    : static_cast<std::uint64_t>(duration.count());
-  constexpr std::uint64_t second = 1'000'000'000;
-  std::string_view name = "s";
-  std::uint64_t length = second;
-  if (ns == 0) {
-    return "0s";
-  } else if (ns >= 3'600 * second && ns % (3'600 * second) == 0) {
-    name = "h";
-    length = 3'600 * second;
-  } else if (ns >= 120 * second && ns % (60 * second) == 0) {
-    name = "min";
-    length = 60 * second;
-  } else if (ns < 1'000) {
-    name = "ns";
-    length = 1;
-  } else if (ns < 1'000'000) {
-    name = "us";
-    length = 1'000;
-  } else if (ns < second) {
-    name = "ms";
-    length = 1'000'000;
-  }
-  std::string text = (negative ? "-" : "") + std::to_string(ns / length);
-  std::uint64_t rest = ns % length;
-  if (rest != 0) {
-    text += '.';
-    for (std::uint64_t digit = length / 10; rest != 0; digit /= 10) {
-      text += static_cast<char>('0' + rest / digit);
-      rest %= digit;
-    }
-  }
-  return text + std::string(name);
-}
+std::string format_duration(Duration duration) { return duration_text(duration, DurationStyle::scenario); }
 
 /// Rates are also told per day, week, month (of 30 days) and year.
 static std::optional<Duration> period_named(std::string_view name) {

@@ -6,6 +6,8 @@
 #include <array>
 #include <cmath>
 
+#include "sim/kernel/duration_text.hpp"
+
 namespace lockstep {
 namespace {
 
@@ -65,11 +67,7 @@ std::string short_number(double value) {
   return fmt::format("{:.3g}", value);
 }
 
-std::string short_time(double ns) {
-  if (ns < 0) return "-" + short_time(-ns);
-  const TimeUnit unit = unit_of(ns);
-  return fmt::format("{} {}", three_digits(ns / unit.ns), unit.name);
-}
+std::string short_time(double ns) { return duration_text(nearest_duration(ns), DurationStyle::brief); }
 
 std::string long_time(double ns) {
   struct Unit {

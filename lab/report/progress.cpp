@@ -6,20 +6,14 @@
 #include <chrono>
 #include <ostream>
 
+#include "sim/kernel/duration_text.hpp"
+
 namespace lockstep {
 namespace {
 
 std::int64_t real_now_ns() {
   return std::chrono::duration_cast<std::chrono::nanoseconds>(std::chrono::steady_clock::now().time_since_epoch())
       .count();
-}
-
-std::string remaining(double seconds) {
-  const auto whole = static_cast<long>(seconds + 0.999);
-  constexpr long minute = 60, hour = 3600;
-  if (whole < 2 * minute) return fmt::format("{} s", whole);
-  if (whole < 2 * hour) return fmt::format("{} min", (whole + minute - 1) / minute);
-  return fmt::format("{} h", (whole + hour - 1) / hour);
 }
 
 }  // namespace
@@ -47,7 +41,8 @@ void Progress::show(std::size_t done, std::size_t total, const std::string& more
   const double now = stopwatch_.seconds();
   if (done > before_ && done < total && now >= settled_s) {
     const double left = now / static_cast<double>(done - before_) * static_cast<double>(total - done);
-    err_ << ", about " << remaining(std::min(left, std::max(limit_s_ - now, 0.0))) << " left";
+    const Duration until_end = nearest_duration(std::min(left, std::max(limit_s_ - now, 0.0)) * 1e9);
+    err_ << ", about " << duration_text(until_end, DurationStyle::remaining) << " left";
   }
   err_.flush();
   line_is_there_ = true;

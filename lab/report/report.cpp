@@ -7,6 +7,7 @@
 
 #include "sim/check/words.hpp"
 #include "lab/input/units.hpp"
+#include "sim/kernel/duration_text.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "lab/report/cause_json.hpp"
 #include "lab/report/caveat_lines.hpp"
@@ -29,9 +30,7 @@ void write_steps(TextPage& page, const CauseSteps& cause) {
 constexpr std::size_t title_width_min = 20;
 
 // Whole milliseconds are enough in a table; the page about one run has the sentence with the exact times.
-std::string seconds_of(TrueTime at) {
-  return fmt::format("{}.{:03} s", at.ns() / 1'000'000'000, at.ns() / 1'000'000 % 1'000);
-}
+std::string seconds_of(TrueTime at) { return decimal_seconds(at.since_zero(), 3) + " s"; }
 
 std::string first_violation_of(const Summary& summary) {
   return summary.violations.empty() ? "-" : seconds_of(summary.violations.front().at);

@@ -8,6 +8,7 @@
 
 #include "sim/kernel/clock_segment.hpp"
 #include "lab/analysis/index/short_times.hpp"
+#include "sim/kernel/duration_text.hpp"
 
 namespace lockstep::exports {
 namespace {
@@ -32,28 +33,9 @@ std::string trimmed(std::uint64_t n, int decimals) {
   return text;
 }
 
-struct Unit {
-  std::uint64_t ns;
-  int decimals;  // of this unit down to the nanosecond
-  std::string_view name;
-};
-constexpr std::array<Unit, 4> units = {{{1'000'000'000, 9, "s"}, {1'000'000, 6, "ms"}, {1'000, 3, "us"}, {1, 0, "ns"}}};
-
-const Unit& unit_for(std::uint64_t ns) {
-  for (const Unit& unit : units)
-    if (ns >= unit.ns) return unit;
-  return units.front();  // zero is "0 s"
-}
-
 }  // namespace
 
-std::string seconds(std::int64_t ns, int decimals) {
-  const std::uint64_t size = magnitude(ns);
-  std::string text = fmt::format("{}{}", ns < 0 ? "-" : "", size / second_ns);
-  if (decimals == 0) return text;
-  const auto cut = static_cast<std::uint64_t>(powers_of_ten.at(static_cast<std::size_t>(9 - decimals)));
-  return text + fmt::format(".{:0{}}", size % second_ns / cut, decimals);
-}
+std::string seconds(std::int64_t ns, int decimals) { return decimal_seconds(Duration(ns), decimals); }
 
 int decimals_needed(const Trace& trace) {
   int decimals = 3;
@@ -62,22 +44,9 @@ int decimals_needed(const Trace& trace) {
   return decimals;
 }
 
-std::string exact_length(Duration length) {
-  const std::uint64_t size = magnitude(length.count());
-  const Unit& unit = unit_for(size);
-  return fmt::format("{}{} {}", length.count() < 0 ? "-" : "", trimmed(size, unit.decimals), unit.name);
-}
+std::string exact_length(Duration length) { return duration_text(length, DurationStyle::exact); }
 
-std::string short_length(Duration length) {
-  std::uint64_t size = magnitude(length.count());
-  // Three digits are kept, so the rounding step is a power of ten; it may carry into the next unit.
-  std::uint64_t step = 1;
-  while (size / step >= 1000) step *= 10;
-  step = std::min<std::uint64_t>(step, second_ns);
-  size = (size + step / 2) / step * step;
-  const Unit& unit = unit_for(size);
-  return fmt::format("{}{} {}", length.count() < 0 ? "-" : "", trimmed(size, unit.decimals), unit.name);
-}
+std::string short_length(Duration length) { return duration_text(length, DurationStyle::brief); }
 
 std::string with_short_times(std::string_view sentence) {
   const auto is_digit = [](char c) { return c >= '0' && c <= '9'; };

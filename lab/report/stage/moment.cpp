@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/kernel/duration_text.hpp"
+
 namespace lockstep::stage {
 
 Moment onset_of(const picture::Recording& recording, const Violation& violation) {
@@ -39,11 +41,6 @@ Duration as_told(Duration length) {
   return length < 995ms ? (length + 5ms) / 10ms * 10ms : (length + 50ms) / 100ms * 100ms;
 }
 
-std::string length_text(Duration length) {
-  const std::int64_t hundredths = (length + 5ms) / 10ms, tenths = (length + 50ms) / 100ms;
-  if (hundredths < 100 && hundredths % 10 != 0) return fmt::format("0.{:02} s", hundredths);
-  if (tenths > 0 && tenths % 600 == 0) return fmt::format("{} min", tenths / 600);
-  return tenths % 10 == 0 ? fmt::format("{} s", tenths / 10) : fmt::format("{}.{} s", tenths / 10, tenths % 10);
-}
+std::string length_text(Duration length) { return duration_text(length, DurationStyle::narration); }
 
 }  // namespace lockstep::stage

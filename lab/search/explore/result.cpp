@@ -8,6 +8,8 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/kernel/duration_text.hpp"
+
 namespace lockstep::explore {
 namespace {
 
@@ -271,11 +273,9 @@ std::string remaining_text(const Result& result, double seconds_so_far) {
   }
   const double seconds = runs * seconds_so_far / static_cast<double>(std::max<std::uint64_t>(result.runs(), 1));
   if (seconds <= 0) return "";
-  const auto [unit, name] = seconds < 100    ? std::pair(1.0, "s")
-                            : seconds < 6000 ? std::pair(60.0, "min")
-                                             : std::pair(3600.0, "h");
-  return fmt::format("At this speed, completing the {} would take {} {:.0f} {} more: raise --budget.", what,
-                     is_lower_bound ? "at least" : "about", std::ceil(seconds / unit), name);
+  return fmt::format("At this speed, completing the {} would take {} {} more: raise --budget.", what,
+                     is_lower_bound ? "at least" : "about",
+                     duration_text(nearest_duration(seconds * 1e9), DurationStyle::remaining));
 }
 
 std::vector<std::string> timing_lines(const Result& result, RunCounts counts) {

@@ -16,17 +16,13 @@
 #include "lab/scenario/triggers.hpp"
 #include "lab/search/shrink/edits.hpp"
 #include "sim/check/words.hpp"
+#include "sim/kernel/duration_text.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep::grading {
 namespace {
-
-std::string with_unit(double amount, std::string_view unit) {
-  const double scale = amount < 100 ? 10 : 1;
-  return fmt::format("{} {}", std::round(amount * scale) / scale, unit);
-}
 
 std::string spaced(std::string_view name) {
   std::string words(name);
@@ -233,12 +229,7 @@ std::string setting_of_client(const std::vector<std::string>& parts) {
 }  // namespace
 
 std::string about(Duration length) {
-  const double seconds = std::chrono::duration<double>(length).count();
-  if (length == 0s) return "0 s";
-  if (length < 50us) return "a moment";
-  if (length < 995ms) return with_unit(seconds * 1000, "ms");
-  if (length < 2min) return with_unit(seconds, "s");
-  return length < 2h ? with_unit(seconds / 60, "min") : with_unit(seconds / 3600, "h");
+  return length != 0s && length < 50us ? "a moment" : duration_text(length, DurationStyle::feedback);
 }
 
 std::string sentence_of(std::string phrase) {

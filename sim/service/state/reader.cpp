@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "sim/kernel/duration_text.hpp"
 #include "sim/kernel/phrases.hpp"
 
 namespace lockstep {
@@ -49,10 +50,7 @@ std::vector<ProcessId> StateReader::nodes() const {
   return found;
 }
 
-std::string StateReader::length_text(Duration length) {
-  if (length < 1s) return fmt::format("{} ms", length / 1ms);
-  return fmt::format("{:g} s", static_cast<double>(length / 10ms) / 100);
-}
+std::string StateReader::length_text(Duration length) { return duration_text(length, DurationStyle::elapsed); }
 
 std::string StateReader::counted(std::size_t count, std::string_view noun) { return lockstep::counted(count, noun); }
 
