@@ -1,14 +1,14 @@
 #include "extras/application/saved_failure.hpp"
 
-#include <fmt/ranges.h>
-
 #include <boost/algorithm/hex.hpp>
 #include <filesystem>
 
 #include "extras/application/masking.hpp"
 #include "lab/input/units.hpp"
+#include "lab/scenario/format/json_cursor.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "sim/kernel/lock_error.hpp"
+#include "sim/kernel/utf8.hpp"
 
 namespace lockstep::application {
 namespace {
@@ -17,87 +17,56 @@ constexpr const char* version_key = "application_failure";
 /// Of a TTL, and of the latest start and all faults together. A run's clock has room for as much again.
 constexpr Duration longest{std::int64_t{1} << 62};
 
-/// Whether JSON can hold these bytes.
-bool is_text(const std::string& bytes) { return Json::parse(compact_text(bytes)) == bytes; }
-
 class FailureReader {
  public:
-  FailureReader(const Json& root, const Test& test, std::vector<Problem>& problems)
-      : root_(root), test_(test), problems_(problems), saved_{test.plain_schedule(), {}, ""} {}
+  explicit FailureReader(const Test& test) : test_(test), saved_{test.plain_schedule(), {}, ""} {}
 
-  SavedFailure read() {
-    if (!root_.contains(version_key) || root_[version_key] != 1) {
-      problems_.push_back({"", "a saved failure of an application test, version 1", "another file"});
+  SavedFailure read(const JsonCursor& root) {
+    if (root[version_key].value() != 1) {
+      root.expected("a saved failure of an application test, version 1", "another file");
       return saved_;
     }
-    saved_.schedule.seed = get("/seed", 0U, "a whole number");
-    const Json starts = get("/starts", Json::object(), "an object");
-    for (const auto& start : starts.items())
-      saved_.schedule.starts[process_named(start.key())] = duration(pointer_to("/starts", start.key()));
-    read_locks("/locks", false);
-    if (root_.contains("binary_locks")) read_locks("/binary_locks", true);
-    if (root_.contains("lease")) saved_.lease = duration("/lease", 24h);
-    if (root_.contains("duration")) saved_.duration = duration("/duration", 24h);
+    saved_.schedule.seed = root["seed"].natural(0, UINT64_MAX).value_or(0);
+    for (const auto& [name, start] : root["starts"].each_member())
+      saved_.schedule.starts[process_named(name)] = duration(start);
+    read_locks(root["locks"], false);
+    if (root["binary_locks"].is_given()) read_locks(root["binary_locks"], true);
+    if (root["lease"].is_given()) saved_.lease = duration(root["lease"], 24h);
+    if (root["duration"].is_given()) saved_.duration = duration(root["duration"], 24h);
     Duration left = longest;
     for (const Duration start : saved_.schedule.starts) left = std::min(left, longest - start);
-    for (std::size_t i = 0, count = get("/faults", Json::array(), "a list").size(); i < count; ++i) {
-      const std::string at = pointer_to("/faults", i);
-      saved_.schedule.faults.push_back({static_cast<Fault::Kind>(one_of(at + "/kind", kind_names)),
-                                        {process_named(get(at + "/process", "", "a name")),
-                                         static_cast<Point::Side>(one_of(at + "/when", side_names)),
-                                         get(at + "/step", "", "a name"), get(at + "/nth", 1U, "a whole number")},
-                                        duration(at + "/for", left)});
+    for (const JsonCursor& at : root["faults"].each_element()) {
+      saved_.schedule.faults.push_back(
+          {static_cast<Fault::Kind>(at["kind"].word({kind_names.begin(), kind_names.end()}).value_or(0)),
+           {process_named(at["process"].text("a name").value_or("")),
+            static_cast<Point::Side>(at["when"].word({side_names.begin(), side_names.end()}).value_or(0)),
+            at["step"].text("a name").value_or(""), at["nth"].natural(0, UINT64_MAX).value_or(1)},
+           duration(at["for"], left)});
       left -= saved_.schedule.faults.back().length;
     }
     return saved_;
   }
 
  private:
-  void read_locks(const std::string& place, bool is_hex) {
-    const Json locks = get(place, Json::object(), "an object");
-    for (const auto& lock : locks.items()) {
-      const std::string at = pointer_to(place, lock.key());
-      std::string key = lock.key();
+  void read_locks(const JsonCursor& locks, bool is_hex) {
+    for (auto [key, at] : locks.each_member()) {
       try {
         if (is_hex) key = boost::algorithm::unhex(key);
       } catch (const boost::algorithm::hex_decode_error&) {
-        problems_.push_back({at, "a key in hexadecimal digits", quote(key)});
+        at.expected("a key in hexadecimal digits", quote(key));
       }
       // Version 0.5.0 wrote U+FFFD for a key's bytes that are not UTF-8.
       for (const char* mark : {"[secret ", "\uFFFD"}) saved_.lacks_keys |= key.find(mark) != std::string::npos;
-      saved_.locks[key] = {duration(at + "/ttl"), get(at + "/released", false, "true or false")};
+      saved_.locks[key] = {duration(at["ttl"]), at["released"].boolean().value_or(false)};
     }
   }
 
-  Json value_at(const std::string& at) const {
-    return root_.contains(Json::json_pointer(at)) ? root_.at(Json::json_pointer(at)) : Json();
-  }
-
-  void complain(const std::string& at, const std::string& expected) {
-    problems_.push_back({at, expected, value_at(at).is_null() ? "nothing" : compact_text(value_at(at)).substr(0, 60)});
-  }
-
-  /// The value, if it is of the type of `like`.
-  Json get(const std::string& at, const Json& like, const std::string& expected) {
-    if (value_at(at).type() == like.type()) return value_at(at);
-    complain(at, expected);
-    return like;
-  }
-
-  Duration duration(const std::string& at, Duration most = longest) {
-    const Json value = value_at(at);
-    const std::optional<Duration> length =
-        parse_duration(value.is_string() ? value.get<std::string>() : "", most).value;
+  /// These may be longer than a scenario's.
+  static Duration duration(const JsonCursor& at, Duration most = longest) {
+    const std::optional<Duration> length = parse_duration(at.is_text() ? *at.text() : "", most).value;
     if (length && *length >= 0ns) return *length;
-    complain(at, std::string(a_duration) + ", within 146 years for the whole run");
+    at.expected(std::string(a_duration) + ", within 146 years for the whole run");
     return 0ns;
-  }
-
-  std::size_t one_of(const std::string& at, std::span<const std::string_view> names) {
-    for (std::size_t i = 0; i < names.size(); ++i)
-      if (value_at(at) == std::string(names[i])) return i;
-    complain(at, fmt::format("one of {}", fmt::join(names, ", ")));
-    return 0;
   }
 
   std::size_t process_named(const std::string& name) {
@@ -107,9 +76,7 @@ class FailureReader {
     return 0;
   }
 
-  const Json& root_;
   const Test& test_;
-  std::vector<Problem>& problems_;
   SavedFailure saved_;
 };
 
@@ -133,7 +100,7 @@ std::string saved_failure_text(const Test& test, const SeenLocks& locks, const S
   for (const auto& [true_key, lock] : locks) {
     const std::string key = mask(true_key);
     const Json fields = {{"ttl", format_duration(lock.ttl)}, {"released", lock.is_released}};
-    if (is_text(key))
+    if (utf8::is_valid(key))
       file["locks"][key] = fields;
     else
       file["binary_locks"][boost::algorithm::hex_lower(key)] = fields;
@@ -145,10 +112,12 @@ std::string saved_failure_text(const Test& test, const SeenLocks& locks, const S
 }
 
 SavedFailure read_saved_failure(const std::string& path, const Test& test) {
-  ReadValues file = read_values_of_file(path);
+  const ReadValues file = read_values_of_file(path);
+  Problems problems;
+  for (const Problem& problem : file.problems) problems.add(problem);
   SavedFailure saved;
-  if (file.json) saved = FailureReader(*file.json, test, file.problems).read();
-  if (!file.problems.empty()) throw RunError(format_problems(path, file.problems));
+  if (file.json) saved = FailureReader(test).read(JsonCursor(*file.json, "", problems));
+  if (!problems.empty()) throw RunError(format_problems(path, problems.take()));
   return saved;
 }
 

@@ -10,6 +10,7 @@
 
 #include "lab/input/suggestion.hpp"
 #include "lab/input/units.hpp"
+#include "lab/scenario/format/json_cursor.hpp"
 #include "sim/kernel/ascii.hpp"
 #include "sim/kernel/lock_error.hpp"
 
@@ -35,16 +36,18 @@ class TestReader {
       if (!value.is_null() && name != "faults") read_option(name, value);
     for (const Json& recorder : action.at("recorders")) read_recorder(recorder);
     read_groups(action.at("groups"));
-    if (!problems_.empty()) throw RunError(fmt::format("{}", fmt::join(problems_, "\n")));
+    std::vector<std::string> lines;
+    for (const Problem& problem : problems_.take())
+      lines.push_back((problem.pointer.empty() ? "" : problem.pointer + ": ") + message_of(problem));
+    if (!lines.empty()) throw RunError(fmt::format("{}", fmt::join(lines, "\n")));
     return std::move(test_);
   }
 
  private:
   static Json given(const Json& object, const char* name) { return object.value(name, Json()); }
 
-  void expected(std::string_view place, std::string_view what, const Json& found) {
-    problems_.push_back(fmt::format("{}: expected {}, found {}", place, what, compact_text(found)));
-  }
+  /// `place` is in the terms of the user's test, who never sees this JSON.
+  JsonCursor at(std::string_view place, const Json& value) { return {value, std::string(place), problems_}; }
 
   Duration duration(std::string_view place, const Json& value, Duration least = 0ns) {
     std::optional<Duration> length;
@@ -52,19 +55,16 @@ class TestReader {
     if (value.is_number() && std::abs(value.get<double>()) < 1e9)
       length = std::llround(value.get<double>() * 1e6) * 1us;
     if (length && *length >= least && *length <= duration_max) return *length / 1us * 1us;
-    expected(place, fmt::format("a duration such as \"5s\", from {} to 30 days", format_duration(least)), value);
+    at(place, value).expected(fmt::format("a duration such as \"5s\", from {} to 30 days", format_duration(least)));
     return least;
   }
 
   std::size_t number(std::string_view place, const Json& value, std::size_t least, std::size_t most) {
-    if (value.is_number_unsigned() && value >= least && value <= most) return value;
-    expected(place, fmt::format("a whole number from {} to {}", least, most), value);
-    return least;
+    return static_cast<std::size_t>(at(place, value).natural(least, most).value_or(least));
   }
 
   bool flag(std::string_view place, const Json& value) {
-    if (!value.is_null() && !value.is_boolean()) expected(place, "true or false", value);
-    return value == true;
+    return !value.is_null() && at(place, value).boolean().value_or(false);
   }
 
   void read_option(const std::string& name, const Json& value) {
@@ -84,12 +84,11 @@ class TestReader {
       test_.budget = duration(name, value, 1ms);
     } else if (name == "ignore_locks") {
       for (const Json& pattern : value)
-        pattern.is_string() ? test_.ignored_locks.push_back(pattern)
-                            : expected(test_.option_name(name), "patterns of keys", pattern);
+        test_.ignored_locks.push_back(at(test_.option_name(name), pattern).text("patterns of keys").value_or(""));
     } else if (name == "caveats") {
       for (const Json& caveat : value) read_caveat(caveat);
     } else {
-      problems_.push_back(fmt::format("explore has no option {}", quote(name)));
+      problems_.add({.found = fmt::format("explore has no option {}", quote(name))});
     }
   }
 
@@ -99,13 +98,13 @@ class TestReader {
         test_.declared_caveats.insert(static_cast<Caveat>(i));
         return;
       }
-    expected("caveats", fmt::format("any of {}", fmt::join(caveat_names, ", ")), name);
+    at("caveats", name).expected(fmt::format("any of {}", fmt::join(caveat_names, ", ")));
   }
 
   void read_menu(const Json& menu) {
     using enum Fault::Kind;
-    constexpr std::string_view choice = "crash, pause, disconnect or data_loss, as in \"crash,pause<=5s\"";
-    if (!menu.is_string()) return expected("faults", choice, menu);
+    const std::string choice = "crash, pause, disconnect or data_loss, as in \"crash,pause<=5s\"";
+    if (!menu.is_string()) return at("faults", menu).expected(choice);
     std::istringstream items(menu.get<std::string>());
     for (std::string item; std::getline(items, item, ',');) {
       const std::size_t sign = item.find("<=");
@@ -113,7 +112,7 @@ class TestReader {
       constexpr std::array kinds = {crash, pause, disconnect, data_loss};
       const auto kind = std::find_if(kinds.begin(), kinds.end(), [&](auto one) { return name_of(one) == name; });
       if (kind == kinds.end() || (sign != std::string::npos && *kind != crash && *kind != pause))
-        expected("faults", choice, item);
+        at("faults", item).expected(choice);
       else if (sign == std::string::npos)
         test_.menu[*kind].reset();
       else
@@ -134,7 +133,7 @@ class TestReader {
     spec.fails |= recorder.value("connects", false) && test_.menu.contains(Fault::Kind::disconnect);
     if (spec.fails) test_.menu[Fault::Kind::failed_effect].reset();
     if (spec.takes_at_most > spec.takes) test_.menu[Fault::Kind::slow_effect].reset();
-    if (!test_.recorders.emplace(name, spec).second) problems_.push_back("two recorders are named " + quote(name));
+    if (!test_.recorders.emplace(name, spec).second) problems_.add({.found = "two recorders are named " + quote(name)});
   }
 
   void read_groups(const Json& groups) {
@@ -154,13 +153,14 @@ class TestReader {
       if (totals[spec.name] > 1) spec.name += fmt::format("-{}", ++numbers[spec.name]);
     std::map<std::string, std::size_t> uses;
     for (const ProcessSpec& spec : test_.processes)
-      if (++uses[spec.name] == 2) problems_.push_back("two processes are named " + quote(spec.name));
+      if (++uses[spec.name] == 2) problems_.add({.found = "two processes are named " + quote(spec.name)});
     if (test_.processes.empty() || test_.processes.size() > processes_max)
-      expected("sim.processes", fmt::format("1 to {} processes in all", processes_max), test_.processes.size());
+      problems_.add({"sim.processes", fmt::format("1 to {} processes in all", processes_max),
+                     std::to_string(test_.processes.size())});
   }
 
   Test test_;
-  std::vector<std::string> problems_;
+  Problems problems_;
 };
 
 }  // namespace

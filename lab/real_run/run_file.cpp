@@ -15,6 +15,7 @@
 #include "lab/input/plain_text.hpp"
 #include "lab/real_run/fact_rules.hpp"
 #include "lab/real_run/stored_run.hpp"
+#include "lab/scenario/format/json_cursor.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "sim/kernel/random.hpp"
@@ -44,59 +45,40 @@ std::string header_digest(const Json& header) {
   return to_hex(random::hash(parts.dump()));
 }
 
-[[noreturn]] void refuse_value(std::string_view key, std::string_view expected, const Json& found) {
-  throw BadLine(fmt::format("\"{}\": expected {}, found {}", key, expected,
-                            found.is_string()   ? quote(found.get<std::string>())
-                            : found.is_array()  ? "an array"
-                            : found.is_object() ? "an object"
-                                                : found.dump()));
+/// Later values of a line depend on earlier ones, so the first problem ends the reading.
+[[noreturn]] void refuse_line(const JsonCursor& at) {
+  const Problem& problem = at.problems().kept().front();
+  throw BadLine(quote(problem.pointer.substr(1)) + ": " + message_of(problem));
 }
 
-const Json& member(const Json& object, const char* key) {
-  if (!object.contains(key)) throw BadLine(fmt::format("\"{}\" is missing", key));
-  return object.at(key);
+[[noreturn]] void refuse_value(const JsonCursor& at, std::string expected) {
+  at.expected(std::move(expected));
+  refuse_line(at);
 }
 
-std::int64_t checked_number(const Json& value, const char* key, std::int64_t least, std::int64_t most) {
-  const bool fits = value.is_number_unsigned() ? value.get<std::uint64_t>() <= INT64_MAX : value.is_number_integer();
-  if (!fits || value.get<std::int64_t>() < least || value.get<std::int64_t>() > most)
-    refuse_value(key, least == INT64_MIN ? "a 64-bit integer" : fmt::format("an integer from {} to {}", least, most),
-                 value);
-  return value.get<std::int64_t>();
+template <class Value>
+Value required(const JsonCursor& at, std::optional<Value> value) {
+  if (!value) refuse_line(at);
+  return std::move(*value);
 }
 
-std::int64_t number_at(const Json& object, const char* key, std::int64_t least, std::int64_t most) {
-  return checked_number(member(object, key), key, least, most);
+std::int64_t number_at(const JsonCursor& at, std::int64_t least, std::int64_t most) {
+  return required(at, at.integer(least, most));
 }
-
-const std::string& text_at(const Json& object, const char* key) {
-  const Json& value = member(object, key);
-  if (!value.is_string()) refuse_value(key, "a string", value);
-  return value.get_ref<const std::string&>();
-}
-
-const Json& array_at(const Json& object, const char* key) {
-  const Json& value = member(object, key);
-  if (!value.is_array()) refuse_value(key, "an array", value);
-  return value;
-}
+std::string text_at(const JsonCursor& at) { return required(at, at.text()); }
+std::vector<JsonCursor> array_at(const JsonCursor& at) { return required(at, at.elements()); }
 
 template <class Value>
 using Names = std::map<std::string, Value, std::less<>>;
 
 template <class Value>
-Value named(const Names<Value>& names, const Json& name, const char* key) {
-  const auto found = name.is_string() ? names.find(name.get_ref<const std::string&>()) : names.end();
+Value named_at(const Names<Value>& names, const JsonCursor& at) {
+  const auto found = at.is_text() ? names.find(text_at(at)) : names.end();
   if (found != names.end()) return found->second;
   constexpr std::size_t listed_max = 6;
   std::string all;
   for (const auto& entry : names) all += (all.empty() ? "one of " : ", ") + quote(entry.first);
-  refuse_value(key, names.size() <= listed_max ? all : "a name that a real run can have there", name);
-}
-
-template <class Value>
-Value named_at(const Names<Value>& names, const Json& object, const char* key) {
-  return named(names, member(object, key), key);
+  refuse_value(at, names.size() <= listed_max ? all : "a name that a real run can have there");
 }
 
 template <class Value>
@@ -132,7 +114,6 @@ std::optional<std::string> first_difference(const Json& stored, const Scenario& 
 }
 
 void check_scenario(const Json& stored, const Scenario& scenario) {
-  if (!stored.is_object()) refuse_value("scenario", "an object", stored);
   std::optional<std::string> difference = first_difference(stored, scenario);
   if (!difference) return;
   // Another release may have written the same scenario in other words.
@@ -147,7 +128,6 @@ void check_scenario(const Json& stored, const Scenario& scenario) {
 
 /// It is shown and never run, so a lock that needs --lock-command or a file of its own may be missing.
 Scenario scenario_in(Json stored, const std::string& path) {
-  if (!stored.is_object()) refuse_value("scenario", "an object", stored);
   ReadResult read = read_scenario_json(stored, path, directory_of(path));
   if (read.scenario) return std::move(*read.scenario);
   for (const Algorithm& lock : algorithms()) {
@@ -179,9 +159,11 @@ class RunFileReader {
       if (line.find_first_not_of(" \t") == std::string_view::npos) continue;
       if (header_line == 0) {
         header_line = line_;
-        read_header(object_in(line));
+        header_ = object_in(line);
+        read_header(JsonCursor(header_, "", problems_));
       } else {
-        read_fact(object_in(line));
+        const Json fact = object_in(line);
+        read_fact(JsonCursor(fact, "", problems_));
       }
     }
     if (header_line == 0) throw BadLine("the file is empty");
@@ -196,102 +178,103 @@ class RunFileReader {
   std::size_t line() const { return std::max<std::size_t>(line_, 1); }
 
  private:
-  void read_header(Json header) {
-    if (!header.contains("processes")) throw BadLine("expected the header of a real run, from lockstep confirm --out");
-    if (!header.contains("real") || header.at("real") != true)
+  void read_header(const JsonCursor& header) {
+    if (!header["processes"].is_given())
+      throw BadLine("expected the header of a real run, from lockstep confirm --out");
+    if (header["real"].value() != true)
       throw BadLine("this is the trace of a simulation; expected a real run, from lockstep confirm --out");
-    if (number_at(header, "version", 1, INT32_MAX) != file_version)
+    if (number_at(header["version"], 1, INT32_MAX) != file_version)
       throw BadLine("a later release of Lockstep wrote this file; read it with that");
+    if (!header["scenario"].is_object()) refuse_value(header["scenario"], "an object");
     if (is_given_)
-      check_scenario(member(header, "scenario"), scenario_);
+      check_scenario(header["scenario"].value(), scenario_);
     else
-      scenario_ = scenario_in(member(header, "scenario"), scenario_.file);
+      scenario_ = scenario_in(header["scenario"].value(), scenario_.file);
     const Names<Role> role_names = by_name({Role::client, Role::node, Role::store, Role::monitor});
-    for (const Json& process : array_at(header, "processes")) {
-      const std::string& name = text_at(process, "name");
-      processes_[name] = run_.trace.declare_process(name, named_at(role_names, process, "role"));
+    for (const JsonCursor& process : array_at(header["processes"])) {
+      const std::string name = text_at(process["name"]);
+      processes_[name] = run_.trace.declare_process(name, named_at(role_names, process["role"]));
     }
     resources_[std::string(run_.trace.name_of(Resource()))] = Resource();
-    for (const Json& resource : array_at(header, "resources")) {
-      const std::string& name = text_at(resource, "name");
+    for (const JsonCursor& resource : array_at(header["resources"])) {
+      const std::string name = text_at(resource["name"]);
       resources_[name] = run_.trace.declare_resource(name);
     }
-    for (const Json& at : array_at(header, "fault_begins_ns"))
-      run_.fault_begins.push_back(
-          at.is_null() ? TrueTime::max()
-                       : TrueTime(Duration(checked_number(at, "fault_begins_ns", 0, limits::duration.count()))));
-    header_ = std::move(header);
+    for (const JsonCursor& at : array_at(header["fault_begins_ns"]))
+      run_.fault_begins.push_back(at.is_given() ? TrueTime(Duration(number_at(at, 0, limits::duration.count())))
+                                                : TrueTime::max());
   }
 
   /// An id, and the name that stands beside it.
   template <class Id>
-  Id id_at(const Json& object, const char* name_key, const char* id_key, std::size_t count) const {
-    const Id id(static_cast<std::uint32_t>(number_at(object, id_key, 0, static_cast<std::int64_t>(count))));
-    const Json& name = member(object, name_key);
-    if (name != (id ? Json(run_.trace.name_of(id)) : Json()))
-      refuse_value(name_key, fmt::format("{} for the id {}", id ? quote(run_.trace.name_of(id)) : "null", id.value),
-                   name);
+  Id id_at(const JsonCursor& object, const char* name_key, const char* id_key, std::size_t count) const {
+    const Id id(static_cast<std::uint32_t>(number_at(object[id_key], 0, static_cast<std::int64_t>(count))));
+    const JsonCursor name = object[name_key];
+    if (name.value() != (id ? Json(run_.trace.name_of(id)) : Json()))
+      refuse_value(name, fmt::format("{} for the id {}", id ? quote(run_.trace.name_of(id)) : "null", id.value));
     return id;
   }
 
-  static std::uint64_t token_in(const Json& object) {
-    const std::string& digits = text_at(object, "token");
+  static std::uint64_t token_in(const JsonCursor& object) {
+    const std::string digits = text_at(object["token"]);
     std::uint64_t token = 0;
     std::from_chars(digits.data(), digits.data() + digits.size(), token, 16);
-    if (to_hex(token) != digits) refuse_value("token", "16 hexadecimal digits in lower case", digits);
+    if (to_hex(token) != digits) refuse_value(object["token"], "16 hexadecimal digits in lower case");
     return token;
   }
 
-  void read_fact(const Json& object) {
+  void read_fact(const JsonCursor& object) {
     const std::size_t processes = run_.trace.processes().size();
     const Fact fact{
-        .at = TrueTime(Duration(number_at(object, "at_ns", 0, limits::duration.count()))),
-        .kind = named_at(kinds_, object, "kind"),
-        .operation = named_at(operations_, object, "operation"),
-        .outcome = named_at(outcomes_, object, "outcome"),
-        .clock = named_at(clocks_, object, "clock"),
+        .at = TrueTime(Duration(number_at(object["at_ns"], 0, limits::duration.count()))),
+        .kind = named_at(kinds_, object["kind"]),
+        .operation = named_at(operations_, object["operation"]),
+        .outcome = named_at(outcomes_, object["outcome"]),
+        .clock = named_at(clocks_, object["clock"]),
         .process = id_at<ProcessId>(object, "process", "process_id", processes),
         .peer = id_at<ProcessId>(object, "peer", "peer_id", processes),
         .resource = id_at<Resource>(object, "resource", "resource_id", run_.trace.resource_count()),
-        .message = MessageId(static_cast<std::uint64_t>(number_at(object, "message", 0, limits::facts))),
-        .acquisition = AcquisitionId(static_cast<std::uint32_t>(number_at(object, "acquisition", 0, limits::facts))),
+        .message = MessageId(static_cast<std::uint64_t>(number_at(object["message"], 0, limits::facts))),
+        .acquisition = AcquisitionId(static_cast<std::uint32_t>(number_at(object["acquisition"], 0, limits::facts))),
         .token = token_in(object),
-        .value = number_at(object, "value", INT64_MIN, INT64_MAX),
-        .extra = number_at(object, "extra", INT64_MIN, INT64_MAX)};
+        .value = number_at(object["value"], INT64_MIN, INT64_MAX),
+        .extra = number_at(object["extra"], INT64_MIN, INT64_MAX)};
     if (const std::string_view objection = rules_.objection_to(fact); !objection.empty())
       throw BadLine(fmt::format("the event \"{}\" {}", name_of(fact.kind), objection));
     run_.trace.append(fact);
   }
 
-  Violation violation_in(const Json& object) const {
+  Violation violation_in(const JsonCursor& object) const {
     Names<Check> checks;
     for (const std::size_t number : check_numbers())
       checks.emplace(name_of(static_cast<Check>(number)), static_cast<Check>(number));
     Names<ViolationCase> cases;
     for (const std::string_view name : case_names) cases.emplace(name, static_cast<ViolationCase>(cases.size()));
-    const std::int64_t end = run_.trace.end().ns(), at = number_at(object, "at_ns", 0, end);
+    const std::int64_t end = run_.trace.end().ns(), at = number_at(object["at_ns"], 0, end);
     Violation violation{
-        .check = named_at(checks, object, "check"),
+        .check = named_at(checks, object["check"]),
         .at = TrueTime(Duration(at)),
-        .lasted = Duration(number_at(object, "lasted_ns", 0, end - at)),
-        .resource = named_at(resources_, object, "resource"),
-        .text = text_at(object, "text"),
-        .fact = static_cast<std::size_t>(number_at(object, "fact", 0, std::ssize(run_.trace.facts()) - 1)),
-        .which = named_at(cases, object, "case")};
-    for (const Json& client : array_at(object, "clients"))
-      violation.clients.push_back(named(processes_, client, "clients"));
+        .lasted = Duration(number_at(object["lasted_ns"], 0, end - at)),
+        .resource = named_at(resources_, object["resource"]),
+        .text = text_at(object["text"]),
+        .fact = static_cast<std::size_t>(number_at(object["fact"], 0, std::ssize(run_.trace.facts()) - 1)),
+        .which = named_at(cases, object["case"])};
+    for (const JsonCursor& client : array_at(object["clients"]))
+      violation.clients.push_back(named_at(processes_, client));
     return violation;
   }
 
   /// Holds the header against the facts.
   void finish() {
+    const JsonCursor header(header_, "", problems_);
     const Trace& trace = run_.trace;
-    if (const std::int64_t count = number_at(header_, "facts", 0, INT64_MAX); count != std::ssize(trace.facts()))
+    if (const std::int64_t count = number_at(header["facts"], 0, INT64_MAX); count != std::ssize(trace.facts()))
       throw BadLine(fmt::format("the header counts {} events, but the file has {}", count, trace.facts().size()));
-    if (text_at(header_, "digest") != to_hex(trace.digest()))
+    if (text_at(header["digest"]) != to_hex(trace.digest()))
       throw BadLine("the events do not match \"digest\": they were edited, or a tool has rounded their numbers");
-    for (const Json& violation : array_at(header_, "violations")) run_.violations.push_back(violation_in(violation));
-    if (text_at(header_, "header_digest") != header_digest(header_))
+    for (const JsonCursor& violation : array_at(header["violations"]))
+      run_.violations.push_back(violation_in(violation));
+    if (text_at(header["header_digest"]) != header_digest(header_))
       throw BadLine("the header does not match \"header_digest\": its violations or names were edited");
     run_.history = History(trace);
     run_.seed = scenario_.seed;
@@ -302,6 +285,7 @@ class RunFileReader {
   Scenario& scenario_;
   bool is_given_;
   Json header_;
+  Problems problems_;
   Run run_;
   FactRules rules_{run_.trace};
   std::size_t line_ = 0;

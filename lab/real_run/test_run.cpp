@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <map>
 
-#include "lab/input/json_text.hpp"
 #include "lab/real_run/fact_rules.hpp"
 #include "lab/real_run/stored_run.hpp"
 #include "lab/scenario/format/catalogue.hpp"
+#include "lab/scenario/format/json_cursor.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "sim/trace/application_facts.hpp"
 
@@ -26,20 +26,21 @@ class StepText final : public Payload {
 
 class TestRunReader {
  public:
-  explicit TestRunReader(const Json& saved) : saved_(saved) {}
+  explicit TestRunReader(const Json& saved) : saved_(saved, "", problems_) {}
 
   StoredRun read(const std::string& path) {
     StoredRun stored;
     stored.scenario.file = path;
     stored.scenario.name = stem_of(path);
-    stored.scenario.title = text("/test");
+    stored.scenario.title = text(saved_["test"]);
     run_.is_real = true;
-    run_.test_failure = {text("/run/headline"), {}, text("/run/traceback", false)};
-    for (const std::string& at : elements("/run/schedule")) run_.test_failure->schedule.push_back(text(at));
-    for (const auto& [list, role] : {std::pair("/run/processes", Role::client), {"/run/servers", Role::node}})
-      for (const std::string& at : elements(list)) declare(text(at), role);
-    for (const std::string& at : elements("/run/steps")) read_step(at);
-    if (!has_failure_) complain("/run/steps", "steps that end with a failure");
+    run_.test_failure = {text(saved_["run"]["headline"]), {}, text(saved_["run"]["traceback"], false)};
+    for (const JsonCursor& at : saved_["run"]["schedule"].each_element())
+      run_.test_failure->schedule.push_back(text(at));
+    for (const auto& [list, role] : {std::pair("processes", Role::client), {"servers", Role::node}})
+      for (const JsonCursor& at : saved_["run"][list].each_element()) declare(text(at), role);
+    for (const JsonCursor& at : saved_["run"]["steps"].each_element()) read_step(at);
+    if (!has_failure_) saved_["run"]["steps"].expected("steps that end with a failure");
     if (problems_.empty()) finish();
     if (!problems_.empty()) {
       stored.problem = format_problems(path, problems_.take());
@@ -59,44 +60,15 @@ class TestRunReader {
     std::string place;
   };
 
-  const Json& value(const std::string& at) const {
-    static const Json absent;
-    return saved_.contains(Json::json_pointer(at)) ? saved_.at(Json::json_pointer(at)) : absent;
+  static std::string text(const JsonCursor& at, bool is_required = true) {
+    return is_required || at.is_given() ? at.text().value_or("") : "";
   }
 
-  void complain(const std::string& at, std::string expected) {
-    problems_.add({at, std::move(expected),
-                   value(at).is_null()
-                       ? "nothing"
-                       : quote(value(at).is_string() ? value(at).get<std::string>() : compact_text(value(at)))});
+  static TrueTime time(const JsonCursor& at, TrueTime earliest = {}) {
+    return TrueTime(Duration(at.integer(earliest.ns(), std::int64_t{1} << 61).value_or(earliest.ns())));
   }
-
-  std::string text(const std::string& at, bool is_required = true) {
-    if (value(at).is_string()) return value(at);
-    if (is_required || !value(at).is_null()) complain(at, "a string");
-    return "";
-  }
-
-  std::int64_t number(const std::string& at, std::int64_t least, std::int64_t most) {
-    if (value(at).is_number_unsigned() && value(at).get<std::int64_t>() >= least &&
-        value(at).get<std::int64_t>() <= most)
-      return value(at);
-    complain(at, fmt::format("a whole number from {} to {}", least, most));
-    return least;
-  }
-
-  TrueTime time(const std::string& at, TrueTime earliest = {}) {
-    return TrueTime(Duration(number(at, earliest.ns(), std::int64_t{1} << 61)));
-  }
-  ProcessId process(const std::string& at) {
-    return ProcessId(static_cast<std::uint32_t>(number(at, 1, std::ssize(run_.trace.processes()))));
-  }
-
-  std::vector<std::string> elements(const std::string& at) {
-    std::vector<std::string> places;
-    if (!value(at).is_array()) complain(at, "a list");
-    for (std::size_t i = 0; value(at).is_array() && i < value(at).size(); ++i) places.push_back(pointer_to(at, i));
-    return places;
+  ProcessId process(const JsonCursor& at) const {
+    return ProcessId(static_cast<std::uint32_t>(at.integer(1, std::ssize(run_.trace.processes())).value_or(1)));
   }
 
   void declare(std::string name, Role role) {
@@ -105,11 +77,11 @@ class TestRunReader {
       events_.push_back({{.kind = kind, .process = id}, Turn::waking, ""});
   }
 
-  PayloadId payload(const std::string& step, const char* key) {
-    return run_.trace.add_payload(std::make_shared<StepText>(text(step + key, false), text(step + "/source", false)));
+  PayloadId payload(const JsonCursor& step, const char* key) {
+    return run_.trace.add_payload(std::make_shared<StepText>(text(step[key], false), text(step["source"], false)));
   }
 
-  void read_step(const std::string& at) {
+  void read_step(const JsonCursor& at) {
     namespace op = application::op;
     namespace own = application::fact;
     static const std::map<std::string, Operation> requests = {
@@ -120,33 +92,34 @@ class TestRunReader {
         {"resume", FactKind::resumed},    {"crash", FactKind::crashed},
         {"restart", FactKind::restarted}, {"data_loss", FactKind::memory_lost},
         {"expiry", FactKind::key_expired}};
-    const std::string kind = text(at + "/kind");
-    Fact fact{.at = time(at + "/at_ns"), .process = process(at + "/process")};
+    const std::string kind = text(at["kind"]);
+    Fact fact{.at = time(at["at_ns"]), .process = process(at["process"])};
     if (requests.contains(kind)) return read_request(at, fact, requests.at(kind));
-    if (!others.contains(kind)) return complain(at + "/kind", "a kind of step, such as \"command\" or \"crash\"");
+    if (!others.contains(kind)) return at["kind"].expected("a kind of step, such as \"command\" or \"crash\"");
     fact.kind = others.at(kind);
     has_failure_ = has_failure_ || fact.kind == own::failure;
-    if (own::is_one(fact.kind)) fact.value = payload(at, "/text");
-    if (fact.kind == FactKind::key_expired) fact.token = tokens_[fact.resource = key(at + "/key")];
+    if (own::is_one(fact.kind)) fact.value = payload(at, "text");
+    if (fact.kind == FactKind::key_expired) fact.token = tokens_[fact.resource = key(at["key"])];
     if (fact.kind == FactKind::memory_lost)
       for (const FactKind before : {FactKind::crashed, FactKind::restarted})
-        events_.push_back(
-            {{.at = fact.at, .kind = before, .outcome = Outcome::no, .process = fact.process}, Turn::effect, at});
+        events_.push_back({{.at = fact.at, .kind = before, .outcome = Outcome::no, .process = fact.process},
+                           Turn::effect,
+                           at.pointer()});
     const bool wakes =
         (fact.kind == FactKind::resumed || fact.kind == FactKind::restarted) && halted_at_[fact.process] < fact.at;
     if (fact.kind == FactKind::stopped || fact.kind == FactKind::crashed) halted_at_[fact.process] = fact.at;
-    events_.push_back({fact, wakes ? Turn::waking : Turn::effect, at});
+    events_.push_back({fact, wakes ? Turn::waking : Turn::effect, at.pointer()});
   }
 
-  Resource key(const std::string& at) {
+  Resource key(const JsonCursor& at) {
     const auto [known, is_new] = keys_.try_emplace(text(at));
     if (is_new) known->second = run_.trace.declare_resource(known->first);
     return known->second;
   }
 
   /// `effect`: has its time and its client.
-  void read_request(const std::string& at, const Fact& effect, Operation operation) {
-    const ProcessId client = effect.process, server = process(at + "/server");
+  void read_request(const JsonCursor& at, const Fact& effect, Operation operation) {
+    const ProcessId client = effect.process, server = process(at["server"]);
     const MessageId message(++messages_);
     const auto add = [&](FactKind kind, TrueTime when, bool is_at_client, Outcome outcome,
                          Turn turn = Turn::effect) -> Fact& {
@@ -158,36 +131,35 @@ class TestRunReader {
                           .peer = is_at_client ? server : client,
                           .message = message},
                          turn,
-                         at});
+                         at.pointer()});
       return events_.back().fact;
     };
-    Fact& request = add(FactKind::message_sent, time(at + "/sent_ns"), true, Outcome::none, Turn::sending);
-    request.value = payload(at, "/text");
-    request.token = value(at + "/writes") == true ? 1 : 0;
+    Fact& request = add(FactKind::message_sent, time(at["sent_ns"]), true, Outcome::none, Turn::sending);
+    request.value = payload(at, "text");
+    request.token = at["writes"].value() == true ? 1 : 0;
     add(FactKind::message_delivered, effect.at, false, Outcome::none);
-    for (const std::string& change :
-         value(at + "/locks").is_null() ? std::vector<std::string>() : elements(at + "/locks")) {
-      const std::string how = text(change + "/change");
+    for (const JsonCursor& change : at["locks"].is_given() ? at["locks"].each_element() : std::vector<JsonCursor>()) {
+      const std::string how = text(change["change"]);
       if (how != "set" && how != "overwrite" && how != "renew" && how != "delete")
-        complain(change + "/change", "set, overwrite, renew or delete");
+        change["change"].expected("set, overwrite, renew or delete");
       Fact& fact = add(how == "delete"  ? FactKind::key_deleted
                        : how == "renew" ? FactKind::key_retimed
                                         : FactKind::key_set,
                        effect.at, false, Outcome::none);
-      std::uint64_t& token = tokens_[fact.resource = key(change + "/key")];
+      std::uint64_t& token = tokens_[fact.resource = key(change["key"])];
       if (how == "overwrite") fact.extra = static_cast<std::int64_t>(token);
       fact.token = token = fact.kind == FactKind::key_set ? message.value : token;
       // A trace has the last millisecond in which the key exists.
-      fact.value = value(change + "/expires_ns").is_null()
+      fact.value = !change["expires_ns"].is_given()
                        ? no_deadline
-                       : std::max<std::int64_t>(0, (time(change + "/expires_ns") - 1ms).ns());
+                       : std::max<std::int64_t>(0, (time(change["expires_ns"]) - 1ms).ns());
     }
     add(FactKind::command_executed, effect.at, false, Outcome::yes);
-    const TrueTime replied = value(at + "/replied_ns").is_null() ? effect.at : time(at + "/replied_ns", effect.at);
-    const PayloadId reply = payload(at, "/reply");
+    const TrueTime replied = !at["replied_ns"].is_given() ? effect.at : time(at["replied_ns"], effect.at);
+    const PayloadId reply = payload(at, "reply");
     add(FactKind::message_sent, replied, false, Outcome::yes).value = reply;
-    if (!value(at + "/returns_ns").is_null())
-      add(FactKind::message_delivered, time(at + "/returns_ns", replied + 1ns), true, Outcome::yes, Turn::waking);
+    if (at["returns_ns"].is_given())
+      add(FactKind::message_delivered, time(at["returns_ns"], replied + 1ns), true, Outcome::yes, Turn::waking);
   }
 
   void finish() {
@@ -204,8 +176,8 @@ class TestRunReader {
     if (problems_.empty()) run_.history = History(run_.trace);
   }
 
-  const Json& saved_;
   Problems problems_;
+  JsonCursor saved_;
   Run run_;
   std::vector<Event> events_;
   std::map<std::string, Resource> keys_;

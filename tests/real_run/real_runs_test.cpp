@@ -160,7 +160,7 @@ TEST_CASE("a damaged file of a real run is refused with place and cause") {
       {export_run(scenario, simulated, ExportFormat::jsonl), "line 1: this is the trace of a simulation"},
       {replaced(text, "\"version\":1", "\"version\":2"), "later release"},
       {replaced(text, "\"process_id\":1", "\"process_id\":99"),
-       "line 2: \"process_id\": expected an integer from 0 to"},
+       "line 2: \"process_id\": expected a whole number from 0 to"},
       {replaced(text, "\"process_id\":1", "\"process_id\":2"), "line 2: \"process\": expected"},
       {replaced(text, "\"message\":0", "\"message\":99999999999"), "line 2: \"message\""},
       {replaced(text, "\"at_ns\":0,\"kind\"", "\"at_ns\":7,\"kind\""), "line 3: the event"},

@@ -10,6 +10,11 @@
 namespace lockstep {
 namespace {
 
+const Json& missing_value() {
+  static const Json missing;
+  return missing;
+}
+
 /// 3.0 is 3, as far as a double is exact.
 bool is_whole_float(const Json& value) {
   return value.is_number_float() && std::fabs(value.get<double>()) < 0x1p53 &&
@@ -25,7 +30,7 @@ std::string range_text(std::string_view what, const std::string& min, const std:
 std::string describe(const Json& value) {
   switch (value.type()) {
     case Json::value_t::null:
-      return "null";
+      return &value == &missing_value() ? "nothing" : "null";
     case Json::value_t::boolean:
       return value.get<bool>() ? "true" : "false";
     case Json::value_t::string:
@@ -43,6 +48,22 @@ std::string describe(const Json& value) {
       break;
   }
   return "something else";
+}
+
+template <class Step>
+JsonCursor JsonCursor::child(const Json& value, Step step) const {
+  return has_pointers_ ? JsonCursor(value, pointer_to(pointer_, step), *problems_) : JsonCursor(value, *problems_);
+}
+
+JsonCursor JsonCursor::operator[](std::string_view key) const {
+  if (is_object())
+    for (const auto& [name, value] : value_->get_ref<const Json::object_t&>())
+      if (name == key) return child(value, key);
+  return child(missing_value(), key);
+}
+
+JsonCursor JsonCursor::operator[](std::size_t index) const {
+  return child(is_array() && index < value_->size() ? (*value_)[index] : missing_value(), index);
 }
 
 void JsonCursor::expected(std::string what, std::string found, std::string suggestion) const {
@@ -172,8 +193,7 @@ std::optional<std::vector<JsonCursor>> JsonCursor::elements(std::string_view wha
   }
   std::vector<JsonCursor> result;
   result.reserve(value_->size());
-  for (std::size_t i = 0; i < value_->size(); ++i)
-    result.emplace_back((*value_)[i], pointer_to(pointer_, i), *problems_);
+  for (std::size_t i = 0; i < value_->size(); ++i) result.push_back(child((*value_)[i], i));
   return result;
 }
 
@@ -185,9 +205,19 @@ std::optional<std::vector<JsonCursor::Member>> JsonCursor::members(std::string_v
   std::vector<Member> result;
   result.reserve(value_->size());
   for (const auto& [key, value] : value_->get_ref<const Json::object_t&>()) {
-    result.push_back({key, JsonCursor(value, pointer_to(pointer_, key), *problems_)});
+    result.push_back({key, child(value, std::string_view(key))});
   }
   return result;
+}
+
+std::vector<JsonCursor> JsonCursor::each_element() const { return elements().value_or(std::vector<JsonCursor>()); }
+
+std::vector<JsonCursor::Member> JsonCursor::each_member() const { return members().value_or(std::vector<Member>()); }
+
+bool JsonCursor::has_elements(std::size_t count) const {
+  if (is_array() && value_->size() == count) return true;
+  expected("an array of " + std::to_string(count));
+  return false;
 }
 
 ObjectCursor::ObjectCursor(const JsonCursor& at, const ObjectSettings& settings, std::string_view what) : at_(at) {

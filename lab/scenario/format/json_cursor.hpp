@@ -26,6 +26,8 @@ class JsonCursor {
  public:
   JsonCursor(const Json& value, std::string pointer, Problems& problems)
       : value_(&value), pointer_(std::move(pointer)), problems_(&problems) {}
+  /// For a reader that only asks whether there were problems. It saves the pointers, of which a journal has millions.
+  JsonCursor(const Json& value, Problems& problems) : value_(&value), problems_(&problems), has_pointers_(false) {}
 
   const Json& value() const { return *value_; }
   const std::string& pointer() const { return pointer_; }
@@ -33,6 +35,14 @@ class JsonCursor {
   bool is_text() const { return value_->is_string(); }
   bool is_object() const { return value_->is_object(); }
   bool is_array() const { return value_->is_array(); }
+
+  /// Neither missing nor null.
+  bool is_given() const { return !value_->is_null(); }
+
+  /// A member or an element. If there is none, a null that is described as "nothing". Unlike ObjectCursor, this ignores
+  /// unknown keys, as readers of what programs wrote must.
+  JsonCursor operator[](std::string_view key) const;
+  JsonCursor operator[](std::size_t index) const;
 
   /// Records a problem here; what was found is this value.
   void expected(std::string what) const { expected(std::move(what), describe(*value_)); }
@@ -60,11 +70,20 @@ class JsonCursor {
   /// The members of an object with their keys.
   struct Member;
   std::optional<std::vector<Member>> members(std::string_view what = "an object") const;
+  /// The same two for loops: empty after a problem.
+  std::vector<JsonCursor> each_element() const;
+  std::vector<Member> each_member() const;
+  /// Whether this is an array of exactly so many; a problem if not.
+  bool has_elements(std::size_t count) const;
 
  private:
+  template <class Step>
+  JsonCursor child(const Json& value, Step step) const;
+
   const Json* value_;
   std::string pointer_;
   Problems* problems_;
+  bool has_pointers_ = true;
 };
 
 struct JsonCursor::Member {

@@ -4,6 +4,9 @@
 
 #include <algorithm>
 #include <tuple>
+#include <type_traits>
+
+#include "lab/sweep/report/stored_values.hpp"
 
 namespace lockstep {
 namespace {
@@ -53,46 +56,32 @@ struct CostWriter {
 };
 
 struct CostReader {
-  static bool read(const Json& json, std::uint64_t& value) {
-    value = json.is_number_unsigned() ? json.get<std::uint64_t>() : 0;
-    return json.is_number_unsigned();
-  }
-  static bool read(const Json& json, std::int64_t& value) {
-    value = json.is_number_integer() ? json.get<std::int64_t>() : 0;
-    return json.is_number_integer();
-  }
-  static bool read(const Json& json, Wide& value) {
-    const std::optional<Wide> found = wide_from(json.is_string() ? json.get<std::string>() : json.dump());
-    value = found.value_or(0);
-    return found.has_value();
-  }
-  static bool read(const Json& json, cost::SparseHistogram& histogram) {
-    if (!json.is_array() || json.empty() || json.size() % 2 == 1 || !read(json[0], histogram.smallest) ||
-        !read(json[1], histogram.largest) || histogram.smallest < 0 || histogram.largest < histogram.smallest)
-      return false;
-    for (std::size_t i = 2; i < json.size(); i += 2) {
-      std::uint64_t index = 0, count = 0;
-      if (!read(json[i], index) || !read(json[i + 1], count) || count == 0 ||
-          index > Histogram::bucket_of(static_cast<std::uint64_t>(histogram.largest)) ||
-          (i > 2 && index <= histogram.buckets.back().index))
-        return false;
-      histogram.buckets.push_back({static_cast<std::size_t>(index), count});
+  static void read(const JsonCursor& at, cost::SparseHistogram& histogram) {
+    histogram.smallest = at[0].integer(0, INT64_MAX).value_or(0);
+    histogram.largest = at[1].integer(histogram.smallest, INT64_MAX).value_or(0);
+    const std::size_t last = Histogram::bucket_of(static_cast<std::uint64_t>(histogram.largest));
+    for (std::size_t i = 2; i < at.value().size(); i += 2) {
+      const std::size_t first = i == 2 ? 0 : histogram.buckets.back().index + 1;
+      histogram.buckets.push_back({static_cast<std::size_t>(at[i].natural(first, last).value_or(0)),
+                                   at[i + 1].natural(1, UINT64_MAX).value_or(0)});
     }
-    return true;
   }
   template <class Item>
-  static bool read(const Json& json, std::vector<Item>& items) {
-    return json.is_array() &&
-           std::all_of(json.begin(), json.end(), [&items](const Json& one) { return read(one, items.emplace_back()); });
+  static void read(const JsonCursor& at, std::vector<Item>& items) {
+    for (const JsonCursor& element : at.each_element()) read(element, items.emplace_back());
   }
-  template <class Struct>
-  static bool read(const Json& json, Struct& value) {
-    return std::apply(
-        [&json](auto&... member) {
-          std::size_t next = 0;
-          return json.is_array() && json.size() == sizeof...(member) && (read(json[next++], member) && ...);
-        },
-        members_of(value));
+  template <class Value>
+  static void read(const JsonCursor& at, Value& value) {
+    if constexpr (std::is_class_v<Value>) {
+      std::apply(
+          [&at](auto&... member) {
+            std::size_t next = 0;
+            if (at.has_elements(sizeof...(member))) (read(at[next++], member), ...);
+          },
+          members_of(value));
+    } else {
+      read_stored(at, value);
+    }
   }
 };
 
@@ -103,14 +92,16 @@ Json json_of_costs(const CostTally& costs) {
   return CostWriter::of(copy);
 }
 
-bool read_costs(const Json& json, CostTally& costs) {
+void read_costs(const JsonCursor& at, CostTally& costs) {
   const auto has_groups = [](const auto& groups) { return groups.empty() || groups.size() == run_groups; };
   const auto has_bins = [](const auto& bins) { return bins.size() == cost::time_bins; };
-  return CostReader::read(json, costs) && has_groups(costs.waits) &&
-         std::all_of(costs.questions.begin(), costs.questions.end(),
-                     [&](const auto& one) { return has_groups(one.groups); }) &&
-         std::all_of(costs.over_time.begin(), costs.over_time.end(), has_bins) &&
-         std::all_of(costs.faults.begin(), costs.faults.end(), has_bins);
+  CostReader::read(at, costs);
+  const bool is_complete = has_groups(costs.waits) &&
+                           std::all_of(costs.questions.begin(), costs.questions.end(),
+                                       [&](const auto& one) { return has_groups(one.groups); }) &&
+                           std::all_of(costs.over_time.begin(), costs.over_time.end(), has_bins) &&
+                           std::all_of(costs.faults.begin(), costs.faults.end(), has_bins);
+  if (!is_complete) at.expected("sums for every group of runs and every stretch of time");
 }
 
 }  // namespace lockstep

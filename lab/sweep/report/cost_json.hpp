@@ -1,13 +1,12 @@
 // A tally's costs as JSON and back.
 #pragma once
 
-#include "lab/input/json_text.hpp"
+#include "lab/scenario/format/json_cursor.hpp"
 #include "lab/sweep/engine/cost_tally.hpp"
 
 namespace lockstep {
 
 Json json_of_costs(const CostTally& costs);
-/// False: these are not the values of a tally's costs.
-bool read_costs(const Json& json, CostTally& costs);
+void read_costs(const JsonCursor& at, CostTally& costs);
 
 }  // namespace lockstep

@@ -8,6 +8,7 @@
 #include <cstring>
 
 #include "lab/input/file_reading.hpp"
+#include "lab/sweep/report/stored_values.hpp"
 #include "sim/kernel/random.hpp"
 #include "lab/platform/files.hpp"
 #include "lab/scenario/format/reader.hpp"
@@ -63,22 +64,14 @@ Json json_of(const JournalHead& head) {
 }
 
 std::optional<JournalHead> head_from(const Json& json) {
-  JournalHead head;
-  if (!json.is_object()) return std::nullopt;
-  const auto text = [&json](const char* key, std::string& value) {
-    const auto at = json.find(key);
-    if (at == json.end() || !at->is_string()) return false;
-    value = at->get<std::string>();
-    return true;
-  };
-  std::string format;
-  if (!text("format", format) || format != format_name) return std::nullopt;
-  if (!text("version", head.version) || !text("scenario", head.scenario) || !text("behaviour", head.behaviour) ||
-      !text("until", head.until))
-    return std::nullopt;
-  const auto seed = json.find("seed");
-  if (seed == json.end() || !seed->is_number_unsigned()) return std::nullopt;
-  head.seed = seed->get<std::uint64_t>();
+  Problems problems;
+  const JsonCursor at(json, problems);
+  JournalHead head{.version = at["version"].text().value_or(""),
+                   .scenario = at["scenario"].text().value_or(""),
+                   .behaviour = at["behaviour"].text().value_or(""),
+                   .seed = at["seed"].natural(0, UINT64_MAX).value_or(0),
+                   .until = at["until"].text().value_or("")};
+  if (at["format"].text() != format_name || !problems.empty()) return std::nullopt;
   return head;
 }
 
@@ -131,15 +124,16 @@ Json json_of(const Batch& batch) {
 }
 
 std::optional<Batch> batch_from(const Json& json) {
-  const auto first = json.find("first"), count = json.find("count"), digest = json.find("first_digest"),
-             tally = json.find("tally");
-  if (first == json.end() || count == json.end() || digest == json.end() || tally == json.end()) return std::nullopt;
-  if (!first->is_number_unsigned() || !count->is_number_unsigned() || !digest->is_string()) return std::nullopt;
-  Batch batch{.runs = {first->get<std::uint64_t>(), count->get<std::uint64_t>()}};
-  const std::string hex = digest->get<std::string>();
-  if (hex.size() != 16 || hex.find_first_not_of("0123456789abcdef") != std::string::npos) return std::nullopt;
+  Problems problems;
+  const JsonCursor at(json, problems);
+  Batch batch;
+  read_stored(at["first"], batch.runs.first);
+  read_stored(at["count"], batch.runs.count);
+  const std::string hex = at["first_digest"].text().value_or("");
+  if (!problems.empty() || hex.size() != 16 || hex.find_first_not_of("0123456789abcdef") != std::string::npos)
+    return std::nullopt;
   batch.first_digest = std::stoull(hex, nullptr, 16);
-  std::optional<Tally> read = tally_from(*tally);
+  std::optional<Tally> read = tally_from(at["tally"].value());
   if (!read || read->runs != batch.runs.count || batch.runs.count == 0 || batch.runs.end() < batch.runs.first)
     return std::nullopt;
   batch.tally = std::move(*read);

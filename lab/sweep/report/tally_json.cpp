@@ -3,74 +3,32 @@
 #include "lab/sweep/engine/tally.hpp"
 #include "lab/sweep/report/cost_json.hpp"
 #include "lab/sweep/report/evidence_json.hpp"
+#include "lab/sweep/report/stored_values.hpp"
 
 namespace lockstep {
 namespace {
-
-/// Reads the members of an object in any order, and remembers whether all were there and right.
-class Fields {
- public:
-  explicit Fields(const Json& json) : json_(json), good_(json.is_object()) {}
-
-  bool good() const { return good_; }
-  void read(const char* key, std::uint64_t& value) {
-    if (const Json* at = find(key)) value = whole(*at);
-  }
-  void read(const char* key, Wide& value) {
-    if (const Json* at = find(key)) value = wide(*at);
-  }
-  const Json* array(const char* key) {
-    const Json* at = find(key);
-    if (at != nullptr && at->is_array()) return at;
-    good_ = false;
-    return nullptr;
-  }
-  std::uint64_t whole(const Json& at) {
-    if (at.is_number_unsigned()) return at.get<std::uint64_t>();
-    good_ = false;
-    return 0;
-  }
-  Wide wide(const Json& at) {
-    const std::optional<Wide> value = at.is_string() ? wide_from(at.get<std::string>()) : std::nullopt;
-    if (!value) good_ = false;
-    return value.value_or(0);
-  }
-  void spoil() { good_ = false; }
-
- private:
-  const Json* find(const char* key) {
-    const auto at = good_ ? json_.find(key) : json_.end();
-    if (at != json_.end()) return &*at;
-    good_ = false;
-    return nullptr;
-  }
-
-  const Json& json_;
-  bool good_;
-};
 
 Json json_of(const CheckTally& check) {
   return Json::array(
       {check.runs, check.violations, to_text(check.squares), to_text(check.with_acquisitions), Json(check.examples)});
 }
 
-void read_check(const Json& json, CheckTally& check, Fields& fields) {
-  if (!json.is_array() || json.size() != 5 || !json[4].is_array()) return fields.spoil();
-  check.runs = fields.whole(json[0]);
-  check.violations = fields.whole(json[1]);
-  check.squares = fields.wide(json[2]);
-  check.with_acquisitions = fields.wide(json[3]);
-  for (const Json& example : json[4]) check.examples.push_back(fields.whole(example));
+void read_check(const JsonCursor& entry, Tally& tally) {
+  const std::optional<std::uint64_t> number = entry[0].natural(0, hits_in_use() - 1);
+  if (!number || !entry.has_elements(2)) return;
+  CheckTally& check = tally.checks[static_cast<std::size_t>(*number)];
+  read_stored_array(entry[1], check.runs, check.violations, check.squares, check.with_acquisitions, check.examples);
 }
 
-void read_latency(const Json& json, Histogram& latency, Fields& fields) {
-  if (json.size() < 2) return fields.spoil();
+void read_latency(const JsonCursor& at, Histogram& latency) {
+  std::vector<std::uint64_t> numbers;
+  read_stored(at, numbers);
   std::vector<Histogram::Bucket> buckets;
-  for (std::size_t i = 2; i + 1 < json.size(); i += 2)
-    buckets.push_back({static_cast<std::size_t>(fields.whole(json[i])), fields.whole(json[i + 1])});
-  const auto smallest = static_cast<std::int64_t>(fields.whole(json[0]));
-  const auto largest = static_cast<std::int64_t>(fields.whole(json[1]));
-  if (json.size() % 2 != 0 || !latency.restore(buckets, smallest, largest)) fields.spoil();
+  for (std::size_t i = 2; i + 1 < numbers.size(); i += 2)
+    buckets.push_back({static_cast<std::size_t>(numbers[i]), numbers[i + 1]});
+  if (numbers.empty() || numbers.size() % 2 != 0 ||
+      !latency.restore(buckets, static_cast<std::int64_t>(numbers[0]), static_cast<std::int64_t>(numbers[1])))
+    at.expected("a histogram");
 }
 
 }  // namespace
@@ -133,72 +91,61 @@ Json json_of(const Tally& tally) {
 }
 
 std::optional<Tally> tally_from(const Json& json) {
+  Problems problems;
+  const JsonCursor at(json, problems);
   Tally tally;
-  Fields fields(json);
-  fields.read("runs", tally.runs);
-  if (const Json* checks = fields.array("checks")) {
-    for (const Json& entry : *checks) {
-      if (!entry.is_array() || entry.size() != 2) return std::nullopt;
-      const std::uint64_t i = fields.whole(entry[0]);
-      if (i >= hits_in_use()) return std::nullopt;
-      read_check(entry[1], tally.checks[static_cast<std::size_t>(i)], fields);
-    }
+  read_stored(at["runs"], tally.runs);
+  read_stored(at["acquisitions"], tally.acquisitions);
+  read_stored(at["acquisitions_squared"], tally.acquisitions_squared);
+  read_stored(at["refusals"], tally.refusals);
+  read_stored(at["jobs"], tally.jobs);
+  read_stored(at["latency_ns"], tally.latency_ns);
+  read_stored(at["latency_squared"], tally.latency_squared);
+  read_stored(at["simulated_ns"], tally.simulated_ns);
+  read_stored(at["lock_ns"], tally.lock_ns);
+  read_stored(at["idle_ns"], tally.idle_ns);
+  read_stored(at["wanted_ns"], tally.wanted_ns);
+  read_stored(at["fairness_ppb"], tally.fairness_ppb);
+  read_stored(at["fairness_runs"], tally.fairness_runs);
+  read_stored(at["events"], tally.events);
+  read_stored(at["messages"], tally.messages);
+  read_stored(at["requests"], tally.requests);
+  read_stored(at["timeouts"], tally.timeouts);
+  read_stored(at["in_vain"], tally.in_vain);
+  read_stored(at["digest"], tally.digest);
+  read_stored(at["outcomes"], tally.outcomes);
+  read_stored(at["lowest_outcome"], tally.lowest_outcome);
+  read_stored(at["highest_outcome"], tally.highest_outcome);
+  for (const JsonCursor& entry : at["checks"].each_element()) read_check(entry, tally);
+  read_latency(at["latency"], tally.latency);
+  for (const JsonCursor& entry : at["servers"].each_element()) {
+    ServerTally& server = tally.servers.emplace_back();
+    read_stored_array(entry, server.busy_ns, server.commands);
   }
-  fields.read("acquisitions", tally.acquisitions);
-  fields.read("acquisitions_squared", tally.acquisitions_squared);
-  fields.read("refusals", tally.refusals);
-  fields.read("jobs", tally.jobs);
-  if (const Json* latency = fields.array("latency")) read_latency(*latency, tally.latency, fields);
-  fields.read("latency_ns", tally.latency_ns);
-  fields.read("latency_squared", tally.latency_squared);
-  fields.read("simulated_ns", tally.simulated_ns);
-  fields.read("lock_ns", tally.lock_ns);
-  fields.read("idle_ns", tally.idle_ns);
-  fields.read("wanted_ns", tally.wanted_ns);
-  fields.read("fairness_ppb", tally.fairness_ppb);
-  fields.read("fairness_runs", tally.fairness_runs);
-  fields.read("events", tally.events);
-  fields.read("messages", tally.messages);
-  fields.read("requests", tally.requests);
-  fields.read("timeouts", tally.timeouts);
-  fields.read("in_vain", tally.in_vain);
-  if (const Json* servers = fields.array("servers")) {
-    for (const Json& entry : *servers) {
-      if (!entry.is_array() || entry.size() != 2) return std::nullopt;
-      ServerTally server;
-      server.busy_ns = fields.wide(entry[0]);
-      server.commands = fields.whole(entry[1]);
-      tally.servers.push_back(server);
-    }
+  for (const JsonCursor& entry : at["numbers"].each_element()) {
+    NumberTally& number = tally.numbers.emplace_back();
+    read_stored_array(entry, number.runs, number.holds, number.above, number.below, number.squares);
   }
-  if (const Json* numbers = fields.array("numbers")) {
-    for (const Json& entry : *numbers) {
-      if (!entry.is_array() || entry.size() != 5) return std::nullopt;
-      NumberTally number{.runs = fields.whole(entry[0]), .holds = fields.whole(entry[1])};
-      number.above = fields.wide(entry[2]);
-      number.below = fields.wide(entry[3]);
-      number.squares = fields.wide(entry[4]);
-      tally.numbers.push_back(number);
-    }
-  }
-  fields.read("digest", tally.digest);
-  fields.read("outcomes", tally.outcomes);
-  fields.read("lowest_outcome", tally.lowest_outcome);
-  fields.read("highest_outcome", tally.highest_outcome);
-  if (json.contains("observed")) tally.observed = analysis::Observations(fields.whole(json.at("observed")));
-  if (const Json* faults = json.contains("unfired_faults") ? fields.array("unfired_faults") : nullptr)
-    for (const Json& fault : *faults) tally.unfired_faults.push_back(fields.whole(fault));
-  if (const auto after_end = json.find("after_end"); after_end != json.end()) {
+
+  // Journals of earlier releases lack the rest.
+  const auto read_if_given = [](const JsonCursor& member, auto& value) {
+    if (member.is_given()) read_stored(member, value);
+  };
+  if (at["observed"].is_given())
+    tally.observed = analysis::Observations(at["observed"].natural(0, UINT64_MAX).value_or(0));
+  read_if_given(at["unfired_faults"], tally.unfired_faults);
+  if (const JsonCursor after_end = at["after_end"]; after_end.is_given()) {
     for (std::size_t hit = 0; hit < hit_count; ++hit)
-      if (after_end->contains(hit_name(hit))) tally.after_end.violations[hit] = fields.whole(after_end->at(hit_name(hit)));
-    fields.read("longer_ns", tally.after_end.length_ns);
-    fields.read("unfinished", tally.after_end.unfinished);
-    if (json.contains("not_continued")) fields.read("not_continued", tally.after_end.not_continued);
+      if (const JsonCursor count = after_end[hit_name(hit)]; count.is_given())
+        read_stored(count, tally.after_end.violations[hit]);
+    read_stored(at["longer_ns"], tally.after_end.length_ns);
+    read_stored(at["unfinished"], tally.after_end.unfinished);
+    read_if_given(at["not_continued"], tally.after_end.not_continued);
   }
-  if (json.contains("unserved")) fields.read("unserved", tally.unserved);
-  if (json.contains("evidence") && !read_evidence(json.at("evidence"), tally.evidence)) return std::nullopt;
-  if (json.contains("costs") && !read_costs(json.at("costs"), tally.costs)) return std::nullopt;
-  if (!fields.good()) return std::nullopt;
+  read_if_given(at["unserved"], tally.unserved);
+  if (at["evidence"].is_given() && !read_evidence(at["evidence"].value(), tally.evidence)) return std::nullopt;
+  if (at["costs"].is_given()) read_costs(at["costs"], tally.costs);
+  if (!problems.empty()) return std::nullopt;
   return tally;
 }
 
