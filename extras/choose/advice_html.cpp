@@ -3,7 +3,6 @@
 
 #include "extras/choose/advice_page.hpp"
 #include "extras/choose/advice_tables.hpp"
-#include "extras/choose/plot_marks.hpp"
 #include "extras/choose/tradeoff_plot.hpp"
 #include "lab/report/exports/markup.hpp"
 #include "lab/sweep/engine/chart_text.hpp"
@@ -21,7 +20,7 @@ td:first-child { width: 1rem; }
 td:nth-child(2), th:nth-child(2) { text-align: left; }
 th, small { font-weight: 400; color: var(--quiet); }
 li { margin: .3rem 0; }
-svg { width: 100%; min-width: 40rem; font-size: 12px; fill: var(--ink); }
+svg { width: 100%; min-width: 40rem; height: auto; }
 )";
 
 std::string table_html(const AdviceTable& table) {
@@ -66,7 +65,7 @@ std::string advice_html(const AdvicePage& page) {
   out += "</p>\n";
   if (has_symptom) return out + assumed_html(page) + "<pre>" + escaped(page.command) + "</pre>\n" + markup::html_foot;
   out += fmt::format("<h2>{} against recovery time</h2>\n<div class=\"scroll\">{}</div>\n",
-                     duplicates_name(page.system), tradeoff_plot(page.system, advice));
+                     duplicates_name(page.system), tradeoff_svg(page.system, advice, 960));
   out += fmt::format("<p><small>{}</small></p>\n<h2>Your options, cheapest first</h2>\n<ol>\n", tradeoff_legend);
   for (const AdviceStep& step : advice.steps)
     out += fmt::format("<li>{}{}\n", step.is_advised ? "<strong>Advised.</strong> " : "", escaped(step.text));

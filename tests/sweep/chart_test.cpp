@@ -1,4 +1,5 @@
 #include <catch2/catch_test_macros.hpp>
+#include <cmath>
 
 #include "lab/sweep/engine/experiment.hpp"
 #include "lab/sweep/experiment/charts.hpp"
@@ -23,6 +24,35 @@ void check_labels(const chart::Painted& painted, float width, const picture::Fon
 }
 
 }  // namespace
+
+TEST_CASE("a scatter plot has its dots in order, and none hides another", "[sweep]") {
+  chart::Chart plot{.form = chart::Form::scatter,
+                    .unit = MetricUnit::number,
+                    .rows = {.labels = {"falling", "level"}},
+                    .columns = {"time", {"1", "10", "100"}, {1, 10, 100}},
+                    .scatter = {.floor = 0.01, .value_limit = chart::Limit{1, "target"}}};
+  const auto add = [&plot](std::size_t row, double position, double value) {
+    plot.cells.push_back({.estimate = Estimate{value, {value / 2, value * 2}}, .point = plot.cells.size()});
+    plot.scatter.dots.push_back({row, position});
+  };
+  for (const double position : {1, 10, 100}) add(0, position, 1e4 / position);
+  for (int same = 0; same < 12; ++same) add(1, 100, 0);
+  const picture::FontMetrics metrics(16);
+  for (const float width : {300.0F, 960.0F}) {
+    const chart::Painted painted =
+        chart::paint({.charts = {plot}}, width, 0, picture::Look(picture::Theme::dark), metrics);
+    check_labels(painted, width, metrics);
+    const std::vector<chart::Mark>& marks = painted.marks;
+    REQUIRE(marks.size() == plot.cells.size());
+    const picture::Area first = marks[0].area, second = marks[1].area, third = marks[2].area;
+    CHECK((second.left > first.left && second.top > first.top));
+    CHECK(std::hypot(third.left - 2 * second.left + first.left, third.top - 2 * second.top + first.top) < 0.01F);
+    for (const chart::Mark& mark : marks) {
+      CHECK(mark.area.right <= width);
+      CHECK(std::ranges::count_if(marks, [&](auto& other) { return mark.area.grown(-1).overlaps(other.area); }) == 1);
+    }
+  }
+}
 
 TEST_CASE("a chart has the form for its parameters, every point in its place, and no overlapping labels", "[sweep]") {
   const std::vector<std::pair<const char*, chart::Form>> grids = {

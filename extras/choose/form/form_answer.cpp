@@ -6,10 +6,10 @@
 
 #include "extras/choose/advice_tables.hpp"
 #include "extras/choose/diagnosis/diagnosis.hpp"
-#include "extras/choose/plot_marks.hpp"
 #include "extras/choose/quantities.hpp"
 #include "extras/choose/search.hpp"
 #include "extras/choose/sensitivity.hpp"
+#include "extras/choose/tradeoff_plot.hpp"
 #include "extras/choose/trial.hpp"
 #include "extras/choose/unused_options.hpp"
 #include "lab/scenario/format/write.hpp"
@@ -92,18 +92,19 @@ void add_examples(FormAnswer& answer, const Findings& found) {
 
 /// A job that runs twice; where none did, the recovery from a crash, which the plot shows too.
 void add_point_links(FormAnswer& answer) {
-  for (const PlotMark& mark : tradeoff_marks(answer.system, answer.advice, 860).marks) {
-    if (mark.found == nullptr) continue;
-    const Findings& found = *mark.found;
+  const TradeoffPlot plot = tradeoff_plot(answer.system, answer.advice);
+  for (std::size_t i = 0; i < plot.points.size(); ++i) {
+    const Findings& found = *plot.points[i];
+    const std::string& tooltip = plot.figure.charts.front().cells[i].tooltip;
     Scenario scenario =
         story_of_job(answer.system, found.option, found.example.value_or(Example{Incident::worker_crash}), false);
     scenario.title =
-        fmt::format("{}: {}", mark.text.substr(0, mark.text.rfind(':')),
+        fmt::format("{}: {}", tooltip.substr(0, tooltip.rfind(':')),
                     found.example ? "a job runs twice" : "no job ran twice in the trials. Here the holder crashes");
     try {
-      answer.point_links[mark.text] = encode_link(view_of(std::move(scenario))).fragment.value_or("");
+      answer.point_links[tooltip] = encode_link(view_of(std::move(scenario))).fragment.value_or("");
     } catch (const TooMuchWork&) {
-      answer.point_links[mark.text] = "";
+      answer.point_links[tooltip] = "";
     }
   }
 }

@@ -11,7 +11,7 @@
 #include "extras/choose/advice_tables.hpp"
 #include "extras/choose/form/form_link.hpp"
 #include "extras/choose/pasted_text.hpp"
-#include "extras/choose/plot_marks.hpp"
+#include "extras/choose/tradeoff_plot.hpp"
 #include "lab/scenario/batch.hpp"
 #include "viz/shell/column.hpp"
 #include "viz/shell/controls.hpp"
@@ -22,48 +22,25 @@ namespace lockstep::viz {
 namespace {
 
 void draw_tradeoff(Model& model, Ui& ui, const choose::FormAnswer& answer) {
-  using Shape = choose::PlotMark::Shape;
-  const float scale = ui.metrics.height(Face::small) / 13;
-  const float wide = std::clamp(ImGui::GetContentRegionAvail().x, 300 * scale, 860 * scale);
-  const choose::PlotMarks plot = tradeoff_marks(answer.system, answer.advice, static_cast<double>(wide / scale));
-  if (plot.marks.empty()) return;
-  const auto point = [scale](double x, double y) {
-    return Point{static_cast<float>(x) * scale, static_cast<float>(y) * scale};
-  };
+  const choose::TradeoffPlot plot = tradeoff_plot(answer.system, answer.advice);
+  if (plot.points.empty()) return;
+  const float wide = std::clamp(ImGui::GetContentRegionAvail().x, ui.em(18), ui.em(54));
+  const chart::Painted painted = chart::paint(plot.figure, wide, 0, ui.look, ui.metrics);
   const ImVec2 origin = ImGui::GetCursorScreenPos();
   const ImVec2 pointer = ImGui::GetMousePos();
-  Sheet sheet;
   std::string hovered;
-  for (const choose::PlotMark& mark : plot.marks) {
-    const Colour colour = mark.ink == choose::text_ink   ? ui.look.ink
-                          : mark.ink == choose::grid_ink ? ui.look.hairline
-                                                         : Colour(choose::series_colours.at(mark.ink));
-    const Point at = point(mark.x, mark.y);
-    if (mark.shape == Shape::line) sheet.line(at, point(mark.to_x, mark.to_y), colour, scale);
-    if (mark.shape == Shape::dashed) sheet.dashed(at, point(mark.to_x, mark.to_y), colour, scale);
-    if (mark.shape == Shape::disc) sheet.disc(at, 3.5F * scale, colour);
-    if (mark.shape == Shape::ring) sheet.ring(at, 8 * scale, colour, scale);
-    if (mark.shape == Shape::diamond) {
-      const std::array corners = {point(mark.x, mark.y - 5), point(mark.x + 5, mark.y), point(mark.x, mark.y + 5),
-                                  point(mark.x - 5, mark.y)};
-      for (std::size_t i = 0; i < corners.size(); ++i)
-        sheet.line(corners.at(i), corners.at((i + 1) % corners.size()), colour, 1.5F * scale);
-    }
-    if (const auto link = answer.point_links.find(mark.text);
-        mark.shape != Shape::text && link != answer.point_links.end() && !link->second.empty()) {
-      const Area dot = Area{origin.x + at.x, origin.y + at.y, origin.x + at.x, origin.y + at.y}.grown(6 * scale);
-      if (ui.focus().add({fmt::format("choose/plot/{}", &mark - plot.marks.data()), mark.text, dot}).is_pressed)
+  for (const chart::Mark& mark : painted.marks) {
+    const Area dot{origin.x + mark.area.left, origin.y + mark.area.top, origin.x + mark.area.right,
+                   origin.y + mark.area.bottom};
+    if (dot.contains({pointer.x, pointer.y})) hovered = mark.tooltip;
+    if (const auto link = answer.point_links.find(mark.tooltip);
+        link != answer.point_links.end() && !link->second.empty()) {
+      if (ui.focus().add({fmt::format("choose/plot/{}", mark.point), mark.tooltip, dot}).is_pressed)
         model.wishes.push_back({Wish::Action::open, link->second});
     }
-    if (mark.shape == Shape::text) {
-      const float left = at.x - static_cast<float>(mark.anchor) * ui.metrics.width(Face::small, mark.text);
-      sheet.text({left, at.y - ui.metrics.height(Face::small) / 2}, mark.text, Face::small, colour);
-    } else if (!mark.text.empty() && std::hypot(origin.x + at.x - pointer.x, origin.y + at.y - pointer.y) < 7 * scale) {
-      hovered = mark.text;
-    }
   }
-  draw_sheet(sheet, *ImGui::GetWindowDrawList(), {origin.x, origin.y}, ui.fonts);
-  ImGui::Dummy({wide, static_cast<float>(plot.height) * scale});
+  draw_sheet(painted.sheet, *ImGui::GetWindowDrawList(), {origin.x, origin.y}, ui.fonts);
+  ImGui::Dummy({wide, painted.height});
   ui.mark("choose/plot");
   const auto link = answer.point_links.find(hovered);
   const bool has_timeline = link != answer.point_links.end() && !link->second.empty();

@@ -1,7 +1,7 @@
 // What the page "Which TTL do I need?" calls in its worker: web/site/program.d.ts declares the functions and their
 // JSON.
 #include "extras/choose/form/form_answer.hpp"
-#include "extras/choose/plot_marks.hpp"
+#include "extras/choose/tradeoff_plot.hpp"
 #include "viz/web/browser.hpp"
 
 namespace lockstep::choose {

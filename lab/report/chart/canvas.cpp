@@ -6,6 +6,23 @@
 #include "lab/report/table.hpp"
 
 namespace lockstep::chart {
+namespace {
+
+/// Where each row's name begins, from the legend's corner; none if there is one row without a name.
+std::vector<Point> legend_places(const Chart& chart, float width, const Canvas& canvas) {
+  std::vector<Point> places;
+  Point next{0, canvas.em * 0.6F};
+  for (const std::string& name : chart.rows.labels) {
+    if (name.empty()) break;
+    const float wide = canvas.metrics.width(Face::small, name) + canvas.em * 1.7F;
+    if (next.x > 0 && next.x + wide > width) next = {0, next.y + canvas.em * 1.15F};
+    places.push_back(next);
+    next.x += wide + canvas.em * 0.8F;
+  }
+  return places;
+}
+
+}  // namespace
 
 void Canvas::label(Point at, std::string_view text, Anchor anchor, Face face, Colour colour, float room) const {
   std::string shown(text);
@@ -67,6 +84,54 @@ Colour Canvas::series(std::size_t number) const {
                                                     0x56B4E9, 0xD55E00, 0x777777};
   if (look.theme == picture::Theme::print) return look.client(number);
   return mixed(Colour(colours[number % colours.size()]), look.ink, look.theme == picture::Theme::dark ? 0.15 : 0);
+}
+
+void paint_dot(Point at, std::size_t row, float radius, Colour colour, picture::Sheet& sheet) {
+  const float r = radius * 1.25F;
+  switch (row % 4) {
+    case 0:
+      return sheet.disc(at, radius, colour);
+    case 1:
+      return sheet.fill(Area{at.x, at.y, at.x, at.y}.grown(radius * 0.9F), colour);
+    case 2:
+      return sheet.polygon(
+          std::array<Point, 3>{{{at.x, at.y - r}, {at.x + r, at.y + radius}, {at.x - r, at.y + radius}}}, colour);
+    default:
+      return sheet.polygon(
+          std::array<Point, 4>{{{at.x, at.y - r}, {at.x + r, at.y}, {at.x, at.y + r}, {at.x - r, at.y}}}, colour);
+  }
+}
+
+float legend_height(const Chart& chart, float width, const Canvas& canvas) {
+  const std::vector<Point> places = legend_places(chart, width, canvas);
+  return places.empty() ? 0 : places.back().y + canvas.em * 0.7F;
+}
+
+void paint_legend(const Chart& chart, const Area& area, const Canvas& canvas,
+                  const std::function<void(std::size_t, Point, Point)>& paint_sample) {
+  const float em = canvas.em;
+  const std::vector<Point> places = legend_places(chart, area.width(), canvas);
+  for (std::size_t row = 0; row < places.size(); ++row) {
+    const Point from{area.left + places[row].x, area.top + places[row].y};
+    paint_sample(row, from, {from.x + em * 1.3F, from.y});
+    canvas.label({from.x + em * 1.7F, from.y}, chart.rows.labels[row], Anchor::left, Face::small, canvas.look.ink,
+                 area.right - from.x - em * 1.7F);
+  }
+}
+
+float paint_value_axis(const std::vector<Tick>& ticks, const Area& area, const Canvas& canvas) {
+  float widest = 0;
+  for (const Tick& tick : ticks) widest = std::max(widest, canvas.metrics.width(Face::small, tick.label));
+  const float left = area.left + widest + canvas.em * 0.4F;
+  float free_below = area.bottom;
+  for (const Tick& tick : ticks) {
+    if (tick.y > free_below) continue;
+    free_below = tick.y - canvas.em;
+    canvas.out.sheet.line({left, tick.y}, {area.right, tick.y},
+                          tick.is_zero ? canvas.look.faint : canvas.look.hairline);
+    canvas.label({left - canvas.em * 0.4F, tick.y}, tick.label, Anchor::right, Face::small, canvas.look.quiet);
+  }
+  return left;
 }
 
 Interval range_of(const Chart& chart) {

@@ -1,6 +1,8 @@
 // What the painters of all forms of chart draw with.
 #pragma once
 
+#include <functional>
+
 #include "lab/report/chart/chart.hpp"
 
 namespace lockstep::chart {
@@ -37,6 +39,22 @@ inline constexpr float column_axis_ems = 2.7F;
 /// The range of all intervals, and zero.
 Interval range_of(const Chart& chart);
 
+/// Rows differ in shape as well as in colour.
+void paint_dot(Point at, std::size_t row, float radius, Colour colour, picture::Sheet& sheet);
+
+/// The rows' names at the top of `area`. `paint_sample` draws a row's look between two points.
+void paint_legend(const Chart& chart, const Area& area, const Canvas& canvas,
+                  const std::function<void(std::size_t row, Point from, Point to)>& paint_sample);
+float legend_height(const Chart& chart, float width, const Canvas& canvas);
+
+struct Tick {
+  float y = 0;
+  std::string label;
+  bool is_zero = false;
+};
+/// From the lowest up, those that fit, each with a line across `area`. Returns where the lines begin.
+float paint_value_axis(const std::vector<Tick>& ticks, const Area& area, const Canvas& canvas);
+
 // Each form says how high it has to be at a width, and paints into an area that is at least so high.
 float bars_height(const Chart& chart, float width, const Canvas& canvas);
 void paint_bars(const Chart& chart, const Area& area, const Canvas& canvas);
@@ -44,5 +62,7 @@ float curves_height(const Chart& chart, float width, const Canvas& canvas);
 void paint_curves(const Chart& chart, const Area& area, const Canvas& canvas);
 float heat_map_height(const Chart& chart, float width, const Canvas& canvas);
 void paint_heat_map(const Chart& chart, const Area& area, const Canvas& canvas);
+float scatter_height(const Chart& chart, float width, const Canvas& canvas);
+void paint_scatter(const Chart& chart, const Area& area, const Canvas& canvas);
 
 }  // namespace lockstep::chart

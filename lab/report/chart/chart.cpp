@@ -19,10 +19,11 @@ struct FormPainter {
 };
 
 const FormPainter& painter_of(const Chart& chart) {
-  static constexpr std::array<FormPainter, 4> painters = {{{bars_height, paint_bars},
+  static constexpr std::array<FormPainter, 5> painters = {{{bars_height, paint_bars},
                                                            {curves_height, paint_curves},
                                                            {heat_map_height, paint_heat_map},
-                                                           {curves_height, paint_curves}}};
+                                                           {curves_height, paint_curves},
+                                                           {scatter_height, paint_scatter}}};
   return painters[static_cast<std::size_t>(chart.form)];
 }
 
@@ -62,8 +63,8 @@ Grid grid_for(const Figure& figure, float width, float height, const Canvas& can
 std::string annotated_svg(const Figure& figure, const Painted& painted, float width,
                           const picture::FontMetrics& metrics, std::span<const std::string> links) {
   std::string svg = picture::svg_of(painted.sheet, width, painted.height, metrics);
-  const std::string& title =
-      figure.heading.empty() && !figure.charts.empty() ? figure.charts.front().title : figure.heading;
+  std::string title = figure.description.empty() ? figure.heading : figure.description;
+  if (title.empty() && !figure.charts.empty()) title = figure.charts.front().title;
   svg.replace(svg.find('>'), 1, R"( role="img" class="chart"><title>)" + picture::xml_text(title) + "</title>");
   svg.resize(svg.rfind("</svg>"));
   for (const Mark& mark : painted.marks) {
@@ -142,9 +143,8 @@ std::string slide_svg(const Figure& figure) {
   }
 }
 
-std::string inline_svg(const Figure& figure, std::span<const std::string> links) {
-  constexpr float width = 960;
-  const picture::FontMetrics metrics(18);
+std::string inline_svg(const Figure& figure, std::span<const std::string> links, float width) {
+  const picture::FontMetrics metrics(width < 600 ? 15 : 18);
   const bool has_bars = !figure.charts.empty() && std::all_of(figure.charts.begin(), figure.charts.end(),
                                                               [](const Chart& one) { return one.form == Form::bars; });
   const Painted painted = paint(figure, width, has_bars ? 0 : 440, picture::Look(picture::Theme::light), metrics);

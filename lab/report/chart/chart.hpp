@@ -1,5 +1,5 @@
-// Charts of estimates with their intervals: bars, curves and heat maps. They are painted on a Sheet, so the viewer, an
-// SVG file and an HTML page show the same picture.
+// Charts of estimates with their intervals: bars, curves, heat maps and scatter plots. They are painted on a Sheet, so
+// the viewer, an SVG file and an HTML page show the same picture.
 #pragma once
 
 #include <algorithm>
@@ -36,7 +36,8 @@ enum class Form : std::uint8_t {
   bars,    ///< a bar for each row; there is one column
   curves,  ///< a curve for each row
   heat_map,
-  lines  ///< as curves, but over many columns without labels, and without dots
+  lines,   ///< as curves, but over many columns without labels, and without dots
+  scatter  ///< cells with estimates, each at a position of its own; the columns are the possible ticks
 };
 
 using Scale = AxisScale;
@@ -46,6 +47,32 @@ struct Shade {
   double from = 0, to = 0;
   double strength = 1;  ///< from 0 to 1
   std::string label{};
+};
+
+/// Where a cell of a scatter plot is.
+struct Dot {
+  std::size_t row = 0;
+  double position = 0;     ///< above zero
+  bool is_on_line = true;  ///< that joins the dots of its row
+};
+
+/// A ring with a word, such as "today".
+struct Note {
+  double position = 0, value = 0;
+  std::string label{};
+};
+
+/// A dashed line across a scatter plot.
+struct Limit {
+  double at = 0;
+  std::string label{};
+};
+
+struct Scatter {
+  std::vector<Dot> dots{};  ///< by cell
+  double floor = 1;         ///< above zero; the axis need not show smaller values, which then lie on its end
+  std::optional<Limit> value_limit{}, position_limit{};
+  std::vector<Note> notes{};
 };
 
 struct Chart {
@@ -60,6 +87,7 @@ struct Chart {
   MetricUnit x_unit = MetricUnit::number;                        ///< of the positions of lines
   std::vector<Shade> shades{};
   bool has_point_per_row = form == Form::lines;  ///< and not per cell
+  Scatter scatter{};
 
   std::size_t column_count() const { return std::max(columns.labels.size(), columns.positions.size()); }
   const Cell& at(std::size_t row, std::size_t column) const { return cells[row * column_count() + column]; }
@@ -69,6 +97,7 @@ struct Chart {
 struct Figure {
   std::string heading{}, footnote{};
   std::vector<Chart> charts{};
+  std::string description{};  ///< for screen readers; empty: the heading, or else the first title
 };
 
 /// Where a bar, a dot or a cell is.
@@ -101,6 +130,6 @@ bool has_bounds(const Chart& chart);
 /// On white, 1280 by 720 unless it needs more height.
 std::string slide_svg(const Figure& figure);
 /// For an HTML page. `links` say where each point leads; an empty or missing one leads nowhere.
-std::string inline_svg(const Figure& figure, std::span<const std::string> links = {});
+std::string inline_svg(const Figure& figure, std::span<const std::string> links = {}, float width = 960);
 
 }  // namespace lockstep::chart

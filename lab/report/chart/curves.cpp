@@ -15,41 +15,6 @@ bool is_level(const Chart& chart, std::size_t row) {
   return !chart.has_point_per_row && chart.column_count() > 1 && chart.at(row, 0).point == chart.at(row, 1).point;
 }
 
-/// Where each row's name begins, from the legend's corner; none if there is one row without a name.
-std::vector<Point> legend_places(const Chart& chart, float width, const Canvas& canvas) {
-  std::vector<Point> places;
-  Point next{0, canvas.em * 0.6F};
-  for (const std::string& name : chart.rows.labels) {
-    if (name.empty()) break;
-    const float wide = canvas.metrics.width(Face::small, name) + canvas.em * 1.7F;
-    if (next.x > 0 && next.x + wide > width) next = {0, next.y + canvas.em * 1.15F};
-    places.push_back(next);
-    next.x += wide + canvas.em * 0.8F;
-  }
-  return places;
-}
-
-float legend_height(const std::vector<Point>& places, float em) {
-  return places.empty() ? 0 : places.back().y + em * 0.7F;
-}
-
-/// Rows differ in shape as well as in colour.
-void paint_dot(Point at, std::size_t row, float radius, Colour colour, picture::Sheet& sheet) {
-  const float r = radius * 1.25F;
-  switch (row % 4) {
-    case 0:
-      return sheet.disc(at, radius, colour);
-    case 1:
-      return sheet.fill(Area{at.x, at.y, at.x, at.y}.grown(radius * 0.9F), colour);
-    case 2:
-      return sheet.polygon(
-          std::array<Point, 3>{{{at.x, at.y - r}, {at.x + r, at.y + radius}, {at.x - r, at.y + radius}}}, colour);
-    default:
-      return sheet.polygon(
-          std::array<Point, 4>{{{at.x, at.y - r}, {at.x + r, at.y}, {at.x, at.y + r}, {at.x - r, at.y}}}, colour);
-  }
-}
-
 /// Lines have an axis of round values. Curves have one of their columns.
 void paint_column_axis(const Chart& chart, const ChartScale& scale, const Area& area, const Canvas& canvas) {
   Axis axis = chart.columns;
@@ -130,17 +95,13 @@ void paint_curve(const Chart& chart, std::size_t row, const std::vector<float>& 
 }  // namespace
 
 float curves_height(const Chart& chart, float width, const Canvas& canvas) {
-  return legend_height(legend_places(chart, width, canvas), canvas.em) + shades_height(chart, canvas.em) +
-         (7 + column_axis_ems) * canvas.em;
+  return legend_height(chart, width, canvas) + shades_height(chart, canvas.em) + (7 + column_axis_ems) * canvas.em;
 }
 
 void paint_curves(const Chart& chart, const Area& area, const Canvas& canvas) {
   picture::Sheet& sheet = canvas.out.sheet;
-  const picture::Look& look = canvas.look;
   const float em = canvas.em;
-  const std::vector<Point> legend = legend_places(chart, area.width(), canvas);
-  for (std::size_t row = 0; row < legend.size(); ++row) {
-    const Point from{area.left + legend[row].x, area.top + legend[row].y}, to{from.x + em * 1.3F, from.y};
+  paint_legend(chart, area, canvas, [&](std::size_t row, Point from, Point to) {
     const Colour colour = canvas.series(chart.at(row, 0).colour);
     if (is_level(chart, row)) {
       sheet.dashed(from, to, colour, em / 8);
@@ -148,26 +109,14 @@ void paint_curves(const Chart& chart, const Area& area, const Canvas& canvas) {
       sheet.line(from, to, colour, em / 8);
       paint_dot({(from.x + to.x) / 2, from.y}, row, em / 4.5F, colour, sheet);
     }
-    canvas.label({from.x + em * 1.7F, from.y}, chart.rows.labels[row], Anchor::left, Face::small, look.ink,
-                 area.right - from.x - em * 1.7F);
-  }
+  });
 
   const float bottom = area.bottom - column_axis_ems * em;
-  const float top = area.top + legend_height(legend, em) + shades_height(chart, em) + em * 0.6F;
+  const float top = area.top + legend_height(chart, area.width(), canvas) + shades_height(chart, em) + em * 0.6F;
   const ValueAxis scale(chart, bottom, top, 0.05);
-  const std::vector<double> ticks = scale.ticks();
-  std::vector<std::string> texts(ticks.size());
-  std::transform(ticks.begin(), ticks.end(), texts.begin(),
-                 [&chart](double tick) { return value_text(tick, chart.unit); });
-  const float left = area.left + canvas.widest(texts, Face::small) + em * 0.4F;
-  float free_below = area.bottom;
-  for (std::size_t i = 0; i < ticks.size(); ++i) {
-    const float y = scale(ticks[i]);
-    if (y > free_below) continue;
-    free_below = y - em;
-    sheet.line({left, y}, {area.right, y}, ticks[i] == 0 ? look.faint : look.hairline);
-    canvas.label({left - em * 0.4F, y}, texts[i], Anchor::right, Face::small, look.quiet);
-  }
+  std::vector<Tick> ticks;
+  for (const double value : scale.ticks()) ticks.push_back({scale(value), value_text(value, chart.unit), value == 0});
+  const float left = paint_value_axis(ticks, area, canvas);
   const std::vector<double>& positions = chart.columns.positions;
   const bool is_log = column_scale_of(chart) == Scale::log, is_lines = chart.form == Form::lines;
   const double margin = is_lines && !is_log && positions.size() > 1 ? (positions[1] - positions[0]) / 2 : 0;

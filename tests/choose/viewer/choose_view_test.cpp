@@ -3,7 +3,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include <cmath>
-#include "extras/choose/plot_marks.hpp"
+#include "extras/choose/tradeoff_plot.hpp"
 #include "extras/choose/viewer/choose_view.hpp"
 #include "tests/viz/support.hpp"
 
@@ -50,13 +50,15 @@ TEST_CASE("the TTL form: a mistake, a dropped file, the answer, a timeline and t
   CHECK(viewer.app().marks().find("choose/plot") != nullptr);
   viewer.save_png(artefact("choose-form.png"));
 
-  std::vector<choose::PlotMark> points = tradeoff_marks(answer.system, answer.advice, 380).marks;
-  std::erase_if(points, [](const choose::PlotMark& mark) { return mark.found == nullptr; });
+  const std::vector<chart::Mark> points = chart::paint(tradeoff_plot(answer.system, answer.advice).figure, 380, 0,
+                                                       picture::Look(picture::Theme::light), picture::FontMetrics(15))
+                                              .marks;
   REQUIRE(points.size() > 10);
-  for (const choose::PlotMark& point : points) {
-    CHECK(answer.point_links.at(point.text).starts_with("#v1."));
-    CHECK(std::count_if(points.begin(), points.end(),
-                        [&](auto& other) { return std::hypot(other.x - point.x, other.y - point.y) < 10; }) == 1);
+  for (const chart::Mark& point : points) {
+    CHECK(answer.point_links.at(point.tooltip).starts_with("#v1."));
+    CHECK(std::count_if(points.begin(), points.end(), [&](auto& other) {
+            return std::hypot(other.area.left - point.area.left, other.area.top - point.area.top) < 10;
+          }) == 1);
   }
 
   REQUIRE(viewer.click("choose/cause/1"));
