@@ -37,6 +37,7 @@ TEST_CASE("actions: text that is no argument changes nothing, and is named") {
                                    {"fault.move", "first 2s"},
                                    {"select.fact", "first"},
                                    {"view.zoom-in", "first"},
+                                   {"lab.toggle", "first"},
                                    {"pane.toggle", "first"}}) {
     INFO(name);
     const View before = viewer.model().view;

@@ -39,6 +39,8 @@ Edit choose_fencing(const Json& scenario, std::optional<Fencing> fencing, const 
 }
 
 Edit toggle_setting(Json scenario, const std::string& pointer) {
+  if (!pointer.starts_with('/'))
+    return refused_edit(expected_argument("a pointer such as /algorithm/fencing", pointer));
   Json& setting = scenario[Json::json_pointer(pointer)];
   setting = setting != true;
   return {.scenario = std::move(scenario), .note = "switch " + pointer};
