@@ -176,16 +176,16 @@ void doubt_if_clients_gave_up(Expected& one, const Scenario& scenario, const Run
 
 }  // namespace
 
-Duration duration_that_decides(const Scenario& scenario, const Run& ended, const CheckSet& checks,
-                               const CheckSet& expected) {
+Duration duration_that_decides(const Scenario& scenario, const Run& ended, const CheckSet& checks) {
   if ((violated_checks(ended) & checks).any() || !can_be_continued(scenario, ended)) return 0s;
   const Continuation continued = continue_run(scenario, ended, checks);
   if (continued.violated.any()) return continued.duration;
   const Verdict before = verdict_of(scenario, ended);
   Verdict after = before;
-  learn_from(continued, expected, scenario, ended, after);
+  learn_from(continued, checks, scenario, ended, after);
   const auto has_same_status = [](const CheckVerdict& a, const CheckVerdict& b) { return a.status == b.status; };
-  return std::ranges::equal(before.checks, after.checks, has_same_status) ? 0s : continued.observed_by;
+  const bool is_same = std::equal(before.checks.begin(), before.checks.end(), after.checks.begin(), has_same_status);
+  return is_same ? 0s : continued.observed_by;
 }
 
 RunExpectations expectations_of(const Scenario& scenario, const Run& run, const Metrics& metrics, Verdict& verdict,

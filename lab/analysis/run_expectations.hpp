@@ -19,9 +19,8 @@ RunExpectations expectations_of(const Scenario& scenario, const Run& run, const 
 /// The user has not said when the run ends, so what happens after that counts too.
 inline bool has_default_duration(const Scenario& scenario) { return scenario.duration == Scenario().duration; }
 
-/// How long the run must be continued to violate one of `checks`, or else to exercise one of `expected`. Zero if it
-/// need not be, or if that does not help.
-Duration duration_that_decides(const Scenario& scenario, const Run& ended, const CheckSet& checks,
-                               const CheckSet& expected);
+/// How long the run must be continued to violate one of these checks, or else to exercise one. Zero if it need not be,
+/// or if that does not help.
+Duration duration_that_decides(const Scenario& scenario, const Run& ended, const CheckSet& checks);
 
 }  // namespace lockstep::analysis

@@ -67,6 +67,8 @@ verdict 0 too-soon.json --with /algorithm/ttl=5min --with "/expect/numbers=null"
 pair far-too-soon 30s 500s "$never"
 verdict 1 far-too-soon.json
 status 1 "$lockstep" explore far-too-soon.json --check lost_update --max-faults 0 --timing fixed
+status 1 "$lockstep" explore far-too-soon.json --max-faults 0 --timing fixed
+says_words 'lost update'
 pair stuck 10s 2s '"faults": [{"at": "500ms", "crash": "alice"}], "expect": {"never": ["stuck_lock"]}'
 verdict 0 stuck.json
 verdict 1 stuck.json --with /algorithm=setnx

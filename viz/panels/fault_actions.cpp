@@ -17,7 +17,7 @@ void inject_fault(Model& model, LabDesk& lab, const Json& fault) {
 
 void inject_at_process(Model& model, LabDesk& lab, const std::string& name, const Json& fault) {
   const auto has_name = [&name](const ProcessInfo& process) { return process.name == name; };
-  if (model.has_run() && std::ranges::any_of(model.trace().processes(), has_name))
+  if (model.has_run() && std::any_of(model.trace().processes().begin(), model.trace().processes().end(), has_name))
     return inject_fault(model, lab, fault);
   model.notice = expected_argument("the name of a process", name);
 }

@@ -64,7 +64,7 @@ void App::take_shortcut(Chord chord) {
   for (const Action& one : actions_.all()) {
     const ActionInfo& action = *one.info;
     if (!has_keys_now(action, model) || (model.has_dialog() && key_priority(action) > 0)) continue;
-    const bool has_key = std::ranges::any_of(keys_of(action), [&chord](std::string_view name) {
+    const bool has_key = std::any_of(keys_of(action).begin(), keys_of(action).end(), [&chord](std::string_view name) {
       const Chord other = chord_named(name);
       return other.key == chord.key && other.modifiers == chord.modifiers;
     });

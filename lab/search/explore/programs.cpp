@@ -58,11 +58,10 @@ Duration horizon_of(const Scenario& scenario, const Options& options, const anal
 
 /// `run` continues a run to decide its checks. A search that ended sooner could pass a scenario whose own run fails.
 Duration duration_of_own_verdict(const Scenario& scenario, const Options& options) {
-  CheckSet expected = options.checks;
+  CheckSet asked = options.checks;
   if (options.checks.none())
-    for (const Check check : scenario.expect.never) expected.set(static_cast<std::size_t>(check));
-  const CheckSet searched = options.checks.any() ? options.checks : ~analysis::checks_named("starvation");
-  return analysis::duration_that_decides(scenario, run(scenario), searched, expected);
+    for (const Check check : scenario.expect.never) asked.set(static_cast<std::size_t>(check));
+  return asked.any() ? analysis::duration_that_decides(scenario, run(scenario), asked) : 0s;
 }
 
 }  // namespace
