@@ -64,7 +64,7 @@ class VerdictFolder {
   }
 
   /// `grade` and `check` judge the file as the answer to an exercise whose goal is its expectation. They also require
-  /// that the clients do their work, so they may refuse a run that has held. They never accept one that has failed.
+  /// that the clients do their work, so they may refuse a run that has held. They accept no other.
   int grade_of(Json values, const RunResult& own) {
     const std::string file = path_ / "exercise.json";
     values["goal"] = values.at("expect");
@@ -74,7 +74,7 @@ class VerdictFolder {
     const int status = status_of({"grade", file, file, "--junit", path_ / "report.xml"});
     INFO(out_);
     CHECK(status_in_junit() == status);
-    if (status == 0) CHECK(own.verdict != TestResult::failed);
+    if (status == 0) CHECK(own.verdict == TestResult::held);
     CHECK(status_of({"check", file}) == status);
     return status;
   }

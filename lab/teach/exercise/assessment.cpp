@@ -42,11 +42,13 @@ std::string missed_goal(const Exercise& exercise, const Scenario& scenario, cons
   const Metrics metrics(run, with_goal);
   analysis::Verdict verdict = analysis::verdict_of(with_goal, run);
   // A failure has to be in the run that the student shows, but a fix must also last beyond its end.
-  std::vector<JudgedExpectation> judged = exercise.is_fix
-                                              ? analysis::expectations_of(with_goal, run, metrics, verdict).expectations
-                                              : judge(with_goal, run, metrics);
-  for (JudgedExpectation& one : judged) one.was_exercised = true;  // by the unsolved scenario
-  for (const analysis::TestCase& one : analysis::decide(judged, {}, {}, exercise.goal, {}).cases)
+  auto [judged, caveats] = exercise.is_fix ? analysis::expectations_of(with_goal, run, metrics, verdict)
+                                           : analysis::RunExpectations{judge(with_goal, run, metrics), {}};
+  if (exercise.is_goal_tested) {
+    for (JudgedExpectation& one : judged) one.was_exercised = true;
+    caveats.clear();
+  }
+  for (const analysis::TestCase& one : analysis::decide(judged, caveats, {}, exercise.goal, {}).cases)
     if (one.status >= analysis::TestCase::Status::not_tested) return one.message;
   return "";
 }

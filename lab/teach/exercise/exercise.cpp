@@ -9,6 +9,7 @@
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/spelling.hpp"
 #include "lab/scenario/format/user_lock.hpp"
+#include "lab/teach/exercise/assessment.hpp"
 #include "lab/teach/exercise/changes.hpp"
 #include "lab/teach/exercise/duties.hpp"
 #include "sim/check/conclusion.hpp"
@@ -141,12 +142,14 @@ ReadExercise read_exercise(Json values, const std::string& path) {
     else
       derive_goal(exercise, unsolved, solved);
     set_minimums(exercise, unsolved, solved);
+    exercise.may_change = allowed_pointers(exercise, answer);
+    for (std::size_t i = 0; i < exercise.scenario.faults.size(); ++i)
+      if (may_be_removed(exercise, i) && exercise.faults_min > 0) --exercise.faults_min;
+    if (exercise.is_goal_stated && exercise.is_fix && exercise.fault_model.empty())
+      exercise.is_goal_tested = !objection_to_run(exercise, exercise.scenario, unsolved).empty();
   } catch (const RunError& error) {
     return {std::nullopt, {{"", "", std::string("cannot be run: ") + error.what(), ""}}};
   }
-  exercise.may_change = allowed_pointers(exercise, answer);
-  for (std::size_t i = 0; i < exercise.scenario.faults.size(); ++i)
-    if (may_be_removed(exercise, i) && exercise.faults_min > 0) --exercise.faults_min;
   if (!exercise.fault_model.empty() && (exercise.is_fix ? exercise.goal.never : exercise.goal.sometimes).empty())
     return {std::nullopt, {{"/fault_model", "", R"(needs a "goal" with "never" or "sometimes")", ""}}};
   return {std::move(exercise), {}};

@@ -30,6 +30,8 @@ struct Exercise {
 
   bool is_fix = true;           ///< false: the student has to cause a failure
   bool is_goal_stated = false;  ///< false: it is derived
+  /// The scenario itself is no solution, or a search tests the goal. So a solution need not exercise its checks.
+  bool is_goal_tested = true;
   Expectations goal;
   std::vector<Check> any_of;  ///< unless empty, one of these must be violated
   std::vector<std::string> may_change;
