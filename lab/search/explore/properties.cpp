@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "lab/analysis/caveats.hpp"
 #include "lab/analysis/test_verdict.hpp"
 #include "lab/input/problem.hpp"
 #include "lab/scenario/format/number_bound.hpp"
@@ -36,6 +37,31 @@ void require_exercise(const Scenario& scenario, analysis::Verdict& verdict) {
       verdict.result = analysis::TestResult::not_tested;
       verdict.reason = one.message + ". " + one.remedy;
     }
+}
+
+/// Nor has one in which a fault of the file itself never struck.
+void require_own_faults(const Scenario& scenario, const Options& options, const Result& result,
+                        analysis::Verdict& verdict) {
+  const auto is_searched = [&options](Check check) {
+    return !options.only_expectations && (options.checks.none() || options.checks[static_cast<std::size_t>(check)]);
+  };
+  const std::vector<Check>& never = scenario.expect.never;
+  if (options.expectations.empty() && std::none_of(never.begin(), never.end(), is_searched)) return;
+  for (std::size_t i = 0; i < std::min(result.firings.size(), scenario.faults.size()) && verdict.passed(); ++i) {
+    const FaultSpec& fault = scenario.faults[i];
+    const bool is_late = result.firings[i] == Firing::after_clients;
+    // A longer search can turn one into the other, so either declaration will do.
+    if (result.firings[i] == Firing::in_time ||
+        analysis::is_declared(scenario.expect, CaveatKind::unfired_fault, fault.name) ||
+        analysis::is_declared(scenario.expect, CaveatKind::late_fault, fault.name))
+      continue;
+    analysis::Caveat caveat{.kind = is_late ? CaveatKind::late_fault : CaveatKind::unfired_fault};
+    analysis::mark_untested(caveat, fault, scenario);
+    if (!caveat.voids_pass) continue;
+    verdict.result = analysis::TestResult::not_tested;
+    verdict.reason = fmt::format("the file's fault {} {} in any run. {}", i + 1,
+                                 is_late ? "did not begin while a client was at work" : "did not fire", caveat.remedy);
+  }
 }
 
 }  // namespace
@@ -97,6 +123,7 @@ analysis::Verdict verdict_of(const Scenario& scenario, const Options& options, c
     verdict.reason.clear();
   }
   if (options.only_expectations) verdict.checks.clear();
+  require_own_faults(scenario, options, result, verdict);
   if (verdict.passed() && options.checks.none() && options.expectations.empty()) require_exercise(scenario, verdict);
   if (!verdict.passed()) return verdict;
   if (result.keeps_starts) verdict.caveats.emplace_back("no client's start time could be searched");

@@ -8,6 +8,8 @@
 #include <tuple>
 #include <utility>
 
+#include "lab/analysis/activity.hpp"
+#include "lab/analysis/programs.hpp"
 #include "sim/kernel/duration_text.hpp"
 
 namespace lockstep::explore {
@@ -107,6 +109,17 @@ void Coverage::add(const Coverage& other) {
   incidents += other.incidents;
 }
 
+void Result::add_firings(const Scenario& own, const Run& run) {
+  if (own.faults.empty()) return;
+  // Clients that loop are never done, and a violation can be the fault's work.
+  const TrueTime done =
+      analysis::has_endless_work(own) || !run.violations.empty() ? TrueTime::max() : end_of_activity(run);
+  firings.resize(own.faults.size());
+  for (std::size_t i = 0; i < firings.size(); ++i)
+    if (const TrueTime begin = run.fault_begins.at(i); begin != TrueTime::max())
+      firings[i] = std::max(firings[i], begin <= done ? Firing::in_time : Firing::after_clients);
+}
+
 void Result::add(Finding finding) {
   const auto same = std::find_if(findings.begin(), findings.end(), [&](const Finding& other) {
     return has_same_cause(other, finding) && (finding.breach || other.failure.checks == finding.failure.checks);
@@ -131,6 +144,8 @@ void Result::add(Incident incident) {
 
 void Result::merge(Result other) {
   observed.merge(other.observed);
+  firings.resize(std::max(firings.size(), other.firings.size()));
+  for (std::size_t i = 0; i < other.firings.size(); ++i) firings[i] = std::max(firings[i], other.firings[i]);
   for (Finding& finding : other.findings) add(std::move(finding));
   for (Incident& incident : other.incidents) add(std::move(incident));
   coverage.resize(std::max(coverage.size(), other.coverage.size()));

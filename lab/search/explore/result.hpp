@@ -76,6 +76,9 @@ struct Coverage {
   bool is_complete() const { return done == parents * whole && incidents == 0; }
 };
 
+/// How a fault of the scenario itself has fired, from the worst to the best.
+enum class Firing : std::uint8_t { never, after_clients, in_time };
+
 struct Result {
   std::vector<Finding> findings;      ///< the lock's own, then shared ones, then those that only block; smallest first
   std::vector<Incident> incidents;    ///< the smallest few, defects first
@@ -104,10 +107,14 @@ struct Result {
   std::optional<Duration> longest_free_wait{};
   /// Options::should_stop ended it, which is usually a budget of real time. False in journals before 0.8.0.
   bool is_cut_short = false;
+  /// The best of all runs, for each of the scenario's faults. Empty in journals before 0.9.0.
+  std::vector<Firing> firings{};
 
   /// Of the suite, that the finding comes from; nullptr: the scenario's own.
   const analysis::Program* program_of(const Finding& finding) const;
 
+  /// A run of the scenario's own program, to whose faults some may have been added.
+  void add_firings(const Scenario& own, const Run& run);
   void add(Finding finding);
   void add(Incident incident);
   void merge(Result other);

@@ -152,6 +152,7 @@ class Search {
         (options_.has_suite || is_slow(base_)) && !waiting_.empty() && common >= 3 && common < std::ssize(menu);
     result_.common.parents += counts_common_ ? 1 : 0;
     result_.observed.merge(analysis::Observations(base_run_));
+    if (number == 0) result_.add_firings(base_, base_run_);
     result_.used |= analysis::usages_in(base_run_);
     result_.races.parents += families();
     if (!waiting_.empty()) enqueue({});

@@ -90,6 +90,7 @@ Exploration read_shard(const Json& json, const LockCommand& command) {
   result.horizon = Duration(search.at("horizon_ns").get<std::int64_t>());
   result.is_shuffled = json.at("shuffled").get<bool>();
   result.observed = analysis::Observations(json.value("observed", std::uint64_t{0}));
+  result.firings = json.value("firings", std::vector<Firing>());
   result.no_progress = json.value("no_progress", "");
   shard.options.only_expectations = search.value("only_expectations", false);
   const auto expectation_from = [&shard](const Json& text) {
@@ -190,6 +191,7 @@ std::string shard_text(const Exploration& shard, const std::string& engine) {
                {"incidents", Json::array()}};
   if (result.longest_free_wait)
     json.update({{"excuses", result.excuses}, {"longest_free_wait_ns", result.longest_free_wait->count()}});
+  if (!result.firings.empty()) json["firings"] = result.firings;
   if (result.is_cut_short) json["cut_short"] = true;
   if (result.common.parents > 0) json["common"] = json_of(result.common);
   for (const NumberExpectation& one : shard.options.expectations) json["search"]["expectations"].push_back(one.text);

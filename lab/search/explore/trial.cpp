@@ -68,6 +68,7 @@ class Judge {
       outcome.course = course_of(*outcome.run);
       if (setup_.options.inspects) setup_.options.inspects(scenario, *outcome.run);
       outcome_.result.observed.merge(analysis::Observations(*outcome.run));
+      if (setup_.program == 0) outcome_.result.add_firings(setup_.base, *outcome.run);
       const Judging judging = setup_.judging != nullptr ? *setup_.judging : Judging{setup_.options};
       if (judging.contract != nullptr) outcome_.result.used |= analysis::usages_in(*outcome.run);
       for (Finding& finding : judging.findings_in(scenario, *outcome.run, &outcome_.result)) {
