@@ -63,6 +63,9 @@ class SweepJudge {
 
   std::vector<Judged> all() {
     std::vector<Judged> judged = report_.own_run;
+    for (Judged& one : judged)
+      if (one.outcome == Outcome::failed && one.kind != Kind::probability)
+        one.found = "in the file's own run " + one.found;
     for (const std::string& variant : variant_names(report_)) {
       add_own_never(variant, judged);
       for (const ExperimentExpectation& expected : file_.expectations)
