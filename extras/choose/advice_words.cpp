@@ -350,6 +350,12 @@ std::string doubt_of(const JobSystem& system, const Changes& changes) {
   return sample_doubt(system, changes.present->option);
 }
 
+/// What would keep the advised setting from getting a verdict, once it is the present one.
+std::string unproven_words(const JobSystem& system, const Findings& advised) {
+  const std::string doubt = meets_target(system, advised) ? sample_doubt(system, advised.option) : "";
+  return doubt.empty() ? "" : "But " + doubt;
+}
+
 std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& changes, const Advice& advice) {
   const Findings &present = *changes.present, &advised = *changes.advised;
   const AnswerLine today{
@@ -361,6 +367,7 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
   if (advice.is_partial && &advised == &present) return {today};
   if (!lack.empty()) return {today, {"Change", lack}};
   const std::string missed = advice.is_partial ? "" : missed_target_words(system, changes);
+  const std::string unproven = unproven_words(system, advised);
   const auto price = [](const std::string& text) { return AnswerLine{"Price", capitalised(text) + "."}; };
   if (leads_with_ttl(system, changes)) {
     Findings chosen = advised;
@@ -369,7 +376,7 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
     unknown.option.ttl = 0s;
     return {{"Choose", capitalised(action_words(unknown.option, advised.option)) + "."},
             {"Then", sentences({diagnosis(system, chosen), missed.empty() ? target_words(system, chosen) : missed,
-                                skipped_ticks(system, chosen)})},
+                                unproven, skipped_ticks(system, chosen)})},
             price(price_words(system, unknown, advised))};
   }
   if (&advised == &present)
@@ -378,7 +385,7 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
              missed.empty() ? sentences({"None for the simulated system.", model_words(present.option)}) : missed},
             price(blocking_words(system, advised))};
   return {today,
-          {"Change", sentences({gain_words(present, advised), missed, model_words(advised.option)})},
+          {"Change", sentences({gain_words(present, advised), unproven, missed, model_words(advised.option)})},
           price(price_words(system, present, advised))};
 }
 

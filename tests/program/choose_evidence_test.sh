@@ -58,6 +58,11 @@ printf 'pause_ms\n10\n12\n20\n' >pauses.csv
 status 2 "$lockstep" choose --ttl 3s --jobs 20/min --takes many.csv --pause pauses.csv
 says out "No verdict: a sample of 3 cannot rule out pauses"
 
+# The advice has the doubt that its setting would get.
+status 0 "$lockstep" choose --ttl 1s --jobs 20/min --pause 'p50 10ms, max 20ms' --takes three.csv
+tr -s ' \n' ' ' <out >words
+says words "But a sample of 3 cannot rule out jobs"
+
 # A target that the user has set is an expectation.
 status 0 "$lockstep" "$@" --takes 1s --tolerate 1/month
 status 1 "$lockstep" "$@" --takes 4s --tolerate 1/month
