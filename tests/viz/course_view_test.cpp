@@ -79,9 +79,15 @@ TEST_CASE("lesson mode: by keyboard alone in a narrow window, and again after a 
   student.settle();
   CHECK(student.lesson().test() == CourseTest::passed);
 
+  for (const char* tool : {"pane/timeline", "present"}) {
+    student.click(tool);
+    REQUIRE(student.model().screens.shows_course());  // these would show a scenario that is not the lesson's
+  }
+  student.perform("present.next");
   REQUIRE(student.click("course/viewer"));
   student.settle();
   CHECK_FALSE(student.model().screens.shows_course());
+  CHECK_FALSE(student.model().screens.is_presenting());
   CHECK(student.model().recording->scenario.algorithm.ttl == std::chrono::seconds(5));
   student.take_course();
   CHECK(student.lesson().is_at_task());

@@ -173,7 +173,12 @@ TEST_CASE("a cell leads to a violating seed under each variant, to one of those 
     user.push("compare/open/1");
     CHECK(user.shows("timeline"));
     CHECK(model.recording == clicked);
-    user.push("compare/back");
+    for (const char* tool : {"pane/timeline", "present"}) {
+      user.act("panel.compare");
+      user.push(tool);
+      CHECK(model.recording == clicked);
+    }
+    user.act("panel.compare");
     user.push("compare/close");
     CHECK(user.tooltips() == before);
     CHECK(model.edited.has_unsaved_edits);

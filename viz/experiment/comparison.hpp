@@ -39,6 +39,10 @@ class RunComparison {
   /// Does the runs in the background, and then shows them.
   void order(ComparedRuns runs);
   void close(Model& model);
+  /// The open scenario is none of an experiment's runs, so a pane would show a run that nobody has asked for.
+  void open_focused_variant(Model& model) {
+    if (shown_.kind == ComparedRuns::Kind::variants) open_run(model, model.comparison.focus);
+  }
 
   const ComparedRuns& shown() const { return shown_; }
   /// Counts the times that runs were put on the screen.

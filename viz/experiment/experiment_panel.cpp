@@ -52,6 +52,8 @@ class ExperimentPanel final : public Panel {
   bool takes_over(Model& model, const Intent& intent) override {
     if (intent.is(action::cancel) && !model.has_dialog() && !ImGui::GetIO().WantTextInput)
       model.screens.is_on_comparison() ? desk_.comparison().close(model) : desk_.stop();
+    if (model.screens.is_on_comparison() && (intent.is(action::toggle_pane) || intent.is(action::toggle_presenting)))
+      desk_.comparison().open_focused_variant(model);
     if (!model.screens.is_on_experiment()) return false;
     if (intent.action->kind == ActionKind::saves_scenario) desk_.adopt_proposal();
     if (const auto* const svg = intent.arguments_of(action::save_svg)) {

@@ -187,6 +187,7 @@ void CourseView::draw_header(Model& model, Ui& ui) {
   const bool leaves = button(ui, "course/list", "All lessons");
   if (button(ui, "course/viewer", "Full viewer"))
     if (const EncodedLink link = encode_link(view_with_scenario({}, session_->scenario())); link.fragment) {
+      model.stop_presenting();
       model.wishes.push_back({Wish::Action::open, *link.fragment});
       model.screens.close_page<CoursePage>();
     }

@@ -123,12 +123,14 @@ class Toolbar {
 
   Tools pane_tools() const {
     Tools tools;
+    const bool is_about_scenario = !model_.screens.shows_course();  // a lesson has a run of its own
     const bool is_in_workspace = shows_run() && !model_.screens.is_presenting();
     for (const PaneName& one : pane_names)
       tools.push_back({one.title, fmt::format("pane/{}", one.name), action::toggle_pane(one.pane), one.hint,
-                       model_.can_show(one.pane), is_in_workspace && model_.shows(one.pane)});
+                       is_about_scenario && model_.can_show(one.pane), is_in_workspace && model_.shows(one.pane)});
     tools.push_back({"Present", "present", action::toggle_presenting(), "Hide everything but the stage (F2)",
-                     model_.has_run(), shows_run() && model_.screens.is_presenting() && !shows_start()});
+                     is_about_scenario && model_.has_run(),
+                     shows_run() && model_.screens.is_presenting() && !shows_start()});
     return tools;
   }
 
