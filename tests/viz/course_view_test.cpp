@@ -74,6 +74,7 @@ TEST_CASE("lesson mode: by keyboard alone in a narrow window, and again after a 
     student.save_png(artefact("lesson-narrow.png"));
   }
   Learner student(state);
+  student.open(catalogue("fencing"));
   student.take_course();
   REQUIRE(student.click("course/lesson/expiry"));
   student.settle();
