@@ -233,15 +233,15 @@ status 2 "$lockstep" run misnamed.lua
 says err 'explore misnamed.lua'
 
 # A search in which the file's own fault never strikes has not tested that file.
-search='--check two_holders --max-faults 0 --timing fixed'
+set -- --check two_holders --max-faults 0 --timing fixed
 pair unfired 10s 2s '"faults": [{"when": {"client": "alice", "acquired": "k", "nth": 9}, "pause": "alice", "for": "20s"}], "expect": {"never": ["two_holders"]}'
-status 2 "$lockstep" explore unfired.json $search
+status 2 "$lockstep" explore unfired.json "$@"
 says_words "the file's fault 1 did not fire in any run"
-status 0 "$lockstep" explore unfired.json $search --with '/expect/caveats=["unfired_fault"]'
+status 0 "$lockstep" explore unfired.json "$@" --with '/expect/caveats=["unfired_fault"]'
 pair afterwards 10s 2s '"faults": [{"at": "20s", "pause": "alice", "for": "20s"}], "expect": {"never": ["two_holders"]}'
-status 2 "$lockstep" explore afterwards.json $search
+status 2 "$lockstep" explore afterwards.json "$@"
 says_words "did not begin while a client was at work"
-status 0 "$lockstep" explore afterwards.json $search --with /faults/0/at=1s --with /faults/0/for=1s
+status 0 "$lockstep" explore afterwards.json "$@" --with /faults/0/at=1s --with /faults/0/for=1s
 
 # A sweep says which run has missed an expectation that is not about its own runs.
 pair not-own 10s 2s '"expect": {"sometimes": ["two_holders"]}'
