@@ -236,7 +236,7 @@ void ExperimentForm::draw(const ExperimentDesk& desk, Ui& ui) {
   draw_run_choices(desk.file(), ui);
   ui.heading("Title");
   if (const auto title = fields_.draw("experiment/form/title", label_of(desk.file().value("title", Json(""))), ui))
-    ui.ask(action::set_experiment_title(*title));
+    ui.ask(action::set_experiment_title(title));
   ImGui::Dummy({1, ui.em(0.5F)});
   ImGui::PopStyleVar(2);
 }

@@ -19,7 +19,7 @@ void go_to_event(Model& model, std::optional<std::size_t> event, const char* if_
     return;
   }
   model.set_cursor_to_fact(*event);
-  model.select(*event);
+  model.select(event);
   model.view.reveal(model.axis, position_of_time(model, model.cursor.at));
 }
 
