@@ -115,7 +115,7 @@ build_targets() {
   while [ "${1:---}" != -- ]; do targets="$targets $1"; shift; done
   [ $# -eq 0 ] || shift
   # Test runners start it through build/bin/lockstep, without this script, so it must not fall behind.
-  case "$targets " in *' lockstep '*) [ ! -x "$build/bin/lockstep-real" ] || targets="$targets lockstep-real" ;; esac
+  case "$targets " in *' lockstep '*) [ ! -x "$build/bin/lockstep-real" ] || [ ! -d "$root/extras" ] || targets="$targets lockstep-real" ;; esac
   enter_build_folder
   note_edits
   : >"$build/.started"
