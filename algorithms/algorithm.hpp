@@ -27,6 +27,8 @@ struct Algorithm {
   LockOptions defaults;
   double timeout_of_ttl = 0;  ///< its node_timeout is this share of the TTL, unless a scenario says it; 0: that of `defaults`
   std::unique_ptr<Lock> (*make)(const LockOptions& options, const LockPlace& place) = nullptr;
+  /// It knows its owner by Client::new_owner_token(), which tasks can share. False: by a session, or not at all.
+  bool has_owner_id = true;
   Page (*page)() = nullptr;  ///< its published steps, for the viewer
   bool majority = false;  ///< it asks all nodes and needs more than half of them; false: it asks the first one alone
   bool may_last = false;  ///< its TTL may be "forever"

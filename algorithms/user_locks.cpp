@@ -103,6 +103,7 @@ std::vector<Algorithm> user::locks() {
   Algorithm single = lua_row("lua", "redis");
   single.options.insert(single.options.end(), {"fencing", "place", "wait"});
   single.make = make_lua_on_redis;
+  single.may_last = true;  // unlike on etcd and ZooKeeper, where the TTL is that of a session
 
   Algorithm majority = single;
   majority.name = "lua-majority";
@@ -130,6 +131,7 @@ std::vector<Algorithm> user::locks() {
                     .service = "redis",
                     .options = {"retry_count", "retry_delay", "fencing", "ttl", "extension", "place", "wait"},
                     .defaults = {.retry_delay = Distribution::constant(100ms), .own = Values(command_settings)},
+                    .has_owner_id = false,
                     .loss_signal_name = "a refused renewal or the library's report",
                     .if_server_dies = ServerDeath::fails_after_reboot,
                     .terms_are_declared = true};

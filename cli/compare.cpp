@@ -1,4 +1,4 @@
-// `lockstep compare`: two scenarios, or one and a change of it, under the same weather.
+// `lockstep compare`: two scenarios, or one and a change of it, as a sweep with two points.
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
@@ -14,7 +14,7 @@
 #include "lab/input/units.hpp"
 #include "lab/scenario/batch.hpp"
 #include "lab/sweep/report/comparison.hpp"
-#include "lab/sweep/engine/seeds.hpp"
+#include "lab/sweep/engine/crew.hpp"
 
 namespace lockstep {
 namespace {
@@ -31,14 +31,15 @@ constexpr const char* compare_examples =
 struct CompareOptions {
   std::vector<std::string> paths, with;
   std::string runs, seed, until, jobs, confidence, out;
-  bool json = false;
+  bool json = false, details = false;
 };
 
 /// Everything that the options say, checked.
 struct CompareRequest {
-  Comparison comparison;
-  std::uint64_t runs = 1000;
+  std::array<SweepPlan, 2> plans;
+  std::vector<SweepPoint> points;
   std::size_t jobs = 1;
+  bool has_own_seed = false;
 };
 
 std::optional<CompareRequest> read_request(const CompareOptions& options, const CommandContext& context) {
@@ -47,9 +48,8 @@ std::optional<CompareRequest> read_request(const CompareOptions& options, const 
     return std::nullopt;
   };
   CompareRequest request;
-  Comparison& comparison = request.comparison;
-  comparison.sides[0].name = "A";
-  comparison.sides[1].name = "B";
+  SweepPlan common{.lock_command = context.lock_command(), .keeps_each_run = true};
+  std::array<std::vector<Change>, 2> changes;
   if (options.paths.size() > 2) return refuse("expected one or two scenarios, found more");
   if (options.paths.size() == 1 && options.with.empty())
     return refuse("with one scenario, say what to change: --with /algorithm/ttl=5s");
@@ -58,13 +58,13 @@ std::optional<CompareRequest> read_request(const CompareOptions& options, const 
     return refuse("with two scenarios, give --with once per side or not at all");
   for (std::size_t i = 0; i < options.with.size(); ++i) {
     // A single change is that of the second side.
-    ComparedSide& side = comparison.sides[options.with.size() == 1 ? 1 : i];
-    if (const std::string wrong = read_changes(options.with[i], side.changes); !wrong.empty()) return refuse(wrong);
+    if (const std::string wrong = read_changes(options.with[i], changes[options.with.size() == 1 ? 1 : i]); !wrong.empty())
+      return refuse(wrong);
   }
 
   const ParsedRunOptions parsed = parse({.seed = options.seed, .until = options.until, .with = {}});
   if (!parsed.error.empty()) return refuse(parsed.error);
-  comparison.until = parsed.options.until;
+  common.until = parsed.options.until;
   const auto whole = [&](const char* option, const std::string& text, std::uint64_t fallback,
                          std::uint64_t most) -> std::optional<std::uint64_t> {
     if (text.empty()) return fallback;
@@ -77,26 +77,28 @@ std::optional<CompareRequest> read_request(const CompareOptions& options, const 
   const auto runs = whole("--runs", options.runs, 1000, 100'000'000);
   const auto jobs = whole("--jobs", options.jobs, default_jobs(), 1024);
   if (!runs || !jobs) return std::nullopt;
-  request.runs = *runs;
+  common.runs = *runs;
   request.jobs = static_cast<std::size_t>(*jobs);
   if (!options.confidence.empty()) {
     const std::optional<double> share = parse_share(options.confidence);
     if (!share || *share < 0.5 || *share >= 1)
       return refuse("--confidence: expected a level from 50% to below 100%, found " + quote(options.confidence));
-    comparison.confidence = *share;
+    common.confidence = *share;
   }
 
   bool good = true;
-  for (std::size_t i = 0; i < comparison.sides.size(); ++i) {
-    ComparedSide& side = comparison.sides[i];
+  for (std::size_t i = 0; i < request.plans.size(); ++i) {
     const std::optional<std::string> file =
         find_one_scenario(options.paths[std::min(i, options.paths.size() - 1)], context);
     if (!file) return std::nullopt;
-    side.file = *file;
-    std::optional<std::vector<Scenario>> read = read_scenarios({*file}, context.console, context.lock_command(), side.changes);
-    if (read) side.scenario = std::move(read->front());
-    if (read) side.json = read_changed_values(*file, side.changes, context.lock_command(), context.console).value_or(Json());
+    std::optional<std::vector<Scenario>> read = read_scenarios({*file}, context.console, context.lock_command(), changes[i]);
     good = good && read;
+    if (!read) continue;
+    SweepPlan& plan = request.plans[i] = common;
+    plan.file = *file;
+    plan.changes = changes[i];
+    plan.scenario = read_changed_values(*file, changes[i], context.lock_command(), context.console).value_or(Json());
+    request.points.push_back({.changes = changes[i], .scenario = std::move(read->front()), .variant = i == 0 ? "A" : "B"});
   }
   if (!good) return std::nullopt;
   if (!options.out.empty()) {
@@ -104,58 +106,39 @@ std::optional<CompareRequest> read_request(const CompareOptions& options, const 
       return refuse("--out: expected a file that ends in .html, found " + quote_path(options.out));
     if (const std::optional<std::string> wrong = check_outputs({{"--out", options.out, FileKind::html}})) return refuse(*wrong);
   }
-  comparison.seed = parsed.options.seed.value_or(comparison.sides[0].scenario.seed);
+  const std::uint64_t seed = parsed.options.seed.value_or(request.points[0].scenario.seed);
+  request.has_own_seed = seed != request.points[0].scenario.seed;
+  for (SweepPoint& point : request.points) point.scenario.seed = seed;
   return request;
 }
 
-/// The pairs of one task, in order.
-struct PairBatch {
-  std::vector<std::pair<SideRun, SideRun>> pairs;
-};
-
 int compare_command(const CompareOptions& options, const CommandContext& context) {
   const Console& console = context.console;
-  std::optional<CompareRequest> read = read_request(options, context);
-  if (!read) return bad_input;
-  // The threads may outlive an interrupted batch, so they own what they read.
-  const auto request = std::make_shared<const CompareRequest>(*read);
-  constexpr std::uint64_t batch = 64;
-  const auto batches = static_cast<std::size_t>((request->runs + batch - 1) / batch);
-  const auto work = [request](std::size_t number) {
-    const Comparison& asked = request->comparison;
-    PairBatch result;
-    const std::uint64_t first = number * batch;
-    for (std::uint64_t r = first; r < std::min(first + batch, request->runs); ++r) {
-      std::array<SideRun, 2> sides;
-      for (std::size_t s = 0; s < sides.size(); ++s)
-        sides[s] = side_run_of(run(asked.sides[s].scenario, {.seed = replication_seed(asked.seed, r),
-                                                             .until = asked.until,
-                                                             .changes = changes_of(asked.sides[s])}));
-      result.pairs.emplace_back(sides[0], sides[1]);
-    }
-    return result;
-  };
-  Comparison comparison = std::move(read->comparison);
-  bool gap = false;
-  const auto add = [&](std::size_t number, PairBatch&& result) {
-    // After an interruption there may be gaps; the pairs up to the first one count.
-    gap = gap || number * batch != comparison.pairs;
-    if (gap) return;
-    for (const auto& [a, b] : result.pairs) comparison.pairing.add(comparison.pairs++, a, b);
-  };
-  Progress progress(console.err, console.err_is_terminal, static_cast<std::size_t>(request->runs), "pairs");
-  const auto show = [&](std::size_t finished) {
-    progress.show(std::min(static_cast<std::size_t>(request->runs), finished * static_cast<std::size_t>(batch)));
-  };
-  const BatchEnd end = run_batch<PairBatch>(batches, request->jobs, work, add,
-                                            {.progress = show, .is_interrupted = context.is_interrupted});
+  const std::optional<CompareRequest> request = read_request(options, context);
+  if (!request) return bad_input;
+  // The engine takes the scenarios from the points. In all else that it needs, the plans agree.
+  const SweepPlan& plan = request->plans[0];
+  Schedule schedule(plan, std::vector<std::vector<Batch>>(request->points.size()));
+  Pairing pairing;
+  Progress progress(console.err, console.err_is_terminal, static_cast<std::size_t>(plan.runs), "pairs");
+  const CrewWatcher watcher{.keep = [&](const SweepTask& task, const Batch& batch) -> std::optional<std::string> {
+                              pairing.add(task.point, batch);
+                              return std::nullopt;
+                            },
+                            .progress = [&](const Schedule&) { progress.show(static_cast<std::size_t>(pairing.pairs)); },
+                            .should_stop = context.is_interrupted};
+  const CrewEnd end = work_off(plan, request->points, schedule, request->jobs, watcher);
   progress.clear();
-  if (comparison.pairs > 0) console.out << (options.json ? comparison_json(comparison) : comparison_page(console, comparison));
+
+  const SweepReport report = report_of(plan, request->points, schedule, LOCKSTEP_VERSION);
+  const Comparison comparison{report, request->plans, pairing, request->has_own_seed};
+  if (pairing.pairs > 0)
+    console.out << (options.json ? comparison_json(comparison) : comparison_page(console, comparison, options.details));
   console.out.flush();
-  if (comparison.pairs > 0 && !options.out.empty())
+  if (pairing.pairs > 0 && !options.out.empty())
     if (const auto wrong = write_output(options.out, FileKind::html, comparison_html(comparison))) return refuse(console, "compare", *wrong);
-  if (end == BatchEnd::complete) return as_expected;
-  console.err << fmt::format("interrupted: {} of {} pairs had finished\n", comparison.pairs, request->runs);
+  if (!end.stopped) return as_expected;
+  console.err << fmt::format("interrupted: {} of {} pairs had finished\n", pairing.pairs, plan.runs);
   return interrupted;
 }
 
@@ -180,6 +163,7 @@ Action add_compare(CLI::App& app, const CommandContext& context) {
   command->add_option("--jobs", options->jobs, "Number of parallel runs (default: one per core)")->type_name("N");
   command->add_option("--confidence", options->confidence, "Confidence level of the intervals (default: 95%)")->type_name("C");
   command->add_option("--out", options->out, "Also write an HTML report to this file")->type_name("FILE.html");
+  command->add_flag("--details", options->details, "Also the pairs of runs by their outcome, with the paired tests");
   command->add_flag("--json", options->json, "Print one JSON object instead of the report");
   return [options, context] { return compare_command(*options, context); };
 }

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <CLI/CLI.hpp>
+#include <filesystem>
 
 #include "cli/common/commands.hpp"
 #include "lab/report/progress.hpp"
@@ -48,7 +49,10 @@ bool advance(const course::Lesson& lesson, course::Choices& choices) {
 void print_lesson(const course::Lesson& lesson, const CommandContext& context) {
   std::ostream& out = context.console.out;
   for (const course::Slide& slide : lesson.slides)
-    out << (slide.prediction ? "ask  " : slide.is_step ? "     " : "say  ") << plain(slide.text) << '\n';
+    out << (slide.prediction ? "ask  "
+            : slide.is_step  ? "     "
+                             : "say  ")
+        << plain(slide.is_step ? line_of(*lesson.walkthrough, slide) : slide.text) << '\n';
   out << '\n' << plain(lesson.task) << '\n';
   for (const std::string& sentence : lesson.graded) out << "- " << plain(sentence) << '\n';
   out << '\n';
@@ -123,6 +127,8 @@ int check_course(const course::Course& course, const CommandContext& context) {
 }
 
 int run_course(const CourseArguments& arguments, const CommandContext& context) {
+  if (std::error_code error; !std::filesystem::exists(arguments.folder, error))
+    return refuse(context.console, "course", "there is no folder " + quote_path(arguments.folder));
   const course::ReadCourse read = course::read_course(arguments.folder);
   if (!read.course) {
     context.console.err << read.problems;

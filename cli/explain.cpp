@@ -1,6 +1,7 @@
 // `lockstep explain`: the cause of a failure, its thresholds, and what would have prevented it.
 #include "lab/search/explain/explain.hpp"
 #include "lab/input/typed_values.hpp"
+#include "lab/report/cause_lines.hpp"
 #include "lab/report/output.hpp"
 #include "lab/report/progress.hpp"
 
@@ -84,12 +85,10 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   };
   const Run unchanged = run(chosen.scenario);
   Summary summary = summarise_with_cause(chosen.scenario, unchanged);
-  const bool is_damage = summary.is_caused_by_breach && !is_liveness(explanation.failure.check);
   const Mechanism mechanism = explanation.failure.mechanism;
   page.heading(mechanism == Mechanism::unknown ? "Cause" : fmt::format("Cause ({})", name_of(mechanism)));
-  page.paragraph(page.wording(
-      (is_damage ? summary.cause : explanation.failure.cause) + ". " + explanation.verdict,
-      (is_damage ? summary.brief_cause : explanation.failure.brief_cause) + ". " + explanation.brief_verdict));
+  write_steps(page, explanation.failure.steps);
+  page.paragraph(page.wording(explanation.verdict, explanation.brief_verdict));
   if (const std::optional<Failure>& worse = explanation.worse)
     page.paragraph(
         fmt::format("At another timing the data is corrupted ({}). To see how, use explore with --check data.",
@@ -150,7 +149,6 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   page.paragraph("If you change another setting or a client's program, run explain again.");
   if (console.is_brief) {
     page.part(Shown::if_room);
-    page.heading("Next");
     page.paragraph("To get a command that runs each experiment, add --save DIR.");
   }
   return page.take();

@@ -71,7 +71,7 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
   if (!problem && !options.into.empty()) problem = write_output(options.into, FileKind::irreplaceable, journal_text(*all));
   if (problem) return refuse(*problem);
 
-  const Schedule schedule(*plan, stored_batches(*all, *plan, made.points));
+  const Schedule schedule(*plan, stored_batches(*all, made.points));
   SweepReport report = stored_report(*all, *plan, made, schedule);
   if (!schedule.is_complete()) {
     const std::string missing =

@@ -126,7 +126,7 @@ struct Work {
       add_many_runs(finished.summary, scenario, {has_experiment(i) ? unchanged[i] : Json(), changes, options, jobs_each, is_interrupted, progress});
     if (lacks_expected_violation(finished.summary, changes))
       if (const ReadResult read = read_scenario_json(unchanged[i], scenario.file, directory_of(scenario.file), scenario.lock_command); read.scenario)
-        excuse_removed_violations(finished.summary, scenario, run, *read.scenario);
+        excuse_removed_violations(finished.summary, scenario, run, *read.scenario, changes);
     finished.summary.rules = rules;
     finished.summary.wall_s = stopwatch.seconds();
     return finished;

@@ -1,5 +1,6 @@
 // `lockstep shrink`: a smaller scenario that fails for the same reason.
 #include "lab/search/shrink/shrink.hpp"
+#include "lab/report/cause_lines.hpp"
 #include "lab/report/output.hpp"
 #include "lab/scenario/format/outside_files.hpp"
 
@@ -8,7 +9,7 @@
 #include <CLI/CLI.hpp>
 
 #include "cli/common/failure_command.hpp"
-#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/cause/tested_cause.hpp"
 #include "lab/report/programs.hpp"
 #include "lab/report/text_page.hpp"
 #include "lab/scenario/format/write.hpp"
@@ -25,7 +26,7 @@ std::string shrunk_page(const Console& console, const Shrunk& shrunk, const Fail
                              listed(check_names(failure.checks))));
   page.heading(failure.mechanism == Mechanism::unknown ? "Cause"
                                                        : fmt::format("Cause ({})", name_of(failure.mechanism)));
-  page.paragraph(page.wording(failure.cause, failure.brief_cause) + '.');
+  write_steps(page, failure.steps);
   page.heading("Scenario");
   std::vector<std::string> nodes;
   for (const NodeSpec& node : shrunk.scenario.nodes) nodes.push_back(node.name);

@@ -20,6 +20,7 @@
 #include "lab/input/units.hpp"
 #include "lab/scenario/format/vocabulary.hpp"
 #include "lab/scenario/program_name.hpp"
+#include "lab/scenario/variant.hpp"
 #include "lab/scenario/batch.hpp"
 #include "lab/sweep/ranks/ranks.hpp"
 #include "lab/sweep/report/journal.hpp"
@@ -190,9 +191,9 @@ PlannedExperiment plan_file(const std::string& file, ReadValues values, SweepPla
   }
   plan.file = file;
   plan.base_directory = directory_of(file);
-  for (const Change& change : plan.changes)
-    if (std::optional<Problem> problem = values.json ? make_change(change, *values.json, plan.lock_command) : std::nullopt)
-      values.problems.push_back(*problem);
+  if (values.json)
+    for (Problem& problem : apply_changes(plan.changes, *values.json, plan.lock_command).problems)
+      values.problems.push_back(std::move(problem));
   if (!values.problems.empty()) return {plan, {}, {format_problems(file, values.problems)}};
   plan.scenario = std::move(*values.json);
   adopt_stored_scenario(journal, plan);
@@ -249,7 +250,7 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
   }
 
   const StoredPoints stored = only_reports ? stored_points(journal, plan) : StoredPoints{};
-  Schedule schedule(plan, stored_batches(journal, plan, only_reports ? stored.points : points), request.shard);
+  Schedule schedule(plan, stored_batches(journal, only_reports ? stored.points : points), request.shard);
   if (only_reports) {
     if (schedule.next(1) || journal.head.unrecorded[plan.hit] || !stored.settings_are_known)
       return refuse_journal(fmt::format("lacks runs that this sweep needs, and runs of version {} cannot be added to "

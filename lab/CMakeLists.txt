@@ -10,7 +10,7 @@ lockstep_library(scenario OPTIMISE -O2 PARTS scenario scenario/cost LINKS lockst
 target_compile_definitions(lockstep_scenario PRIVATE LOCKSTEP_INSTALLED_CATALOGUE="${installed_catalogue}")
 
 # A sweep or a search runs the hot parts after every run.
-lockstep_library(analysis OPTIMISE -O1 PARTS analysis analysis/index analysis/cause analysis/tested_cause
+lockstep_library(analysis OPTIMISE -O1 PARTS analysis analysis/index analysis/account analysis/cause
                  HOT -O2 analysis/contract analysis/availability.cpp analysis/metrics.cpp analysis/observations.cpp
                          analysis/number_bounds.cpp analysis/caveat_evidence.cpp analysis/index/causality.cpp
                  LINKS lockstep_scenario)

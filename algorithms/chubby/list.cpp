@@ -23,6 +23,7 @@ std::vector<Algorithm> locks() {
      .options = {"node_timeout", "retry_count", "retry_delay", "lock_delay", "clock"},
      .defaults = chubby_defaults(),
      .make = make<ChubbyLock>,
+     .has_owner_id = false,
      .page = page_of_lock,
      .stays_alive = true,
      .has_tokens = true,

@@ -37,7 +37,7 @@ Task<AcquireResult> CommandLock::acquire(Client& client, Resource resource) {
   const std::string name(client.name_of(resource));
   const std::string key = key_prefix_ + name;
   const auto call = std::make_shared<LockCall>(
-      LockCall{.lock = resource, .key = key, .acquires = true, .owner = client.new_owner_token().value});
+      LockCall{.lock = resource, .key = key, .acquires = true, .owner = client.unique_token().value});
   calls_[key] = latest_call_ = call;
   const std::shared_ptr<Return> result = start_call(
       "acquire", ",\"lock\":" + protocol::json_of_text(name) + (client.wants_shared() ? ",\"shared\":true" : ""));

@@ -26,6 +26,7 @@ std::vector<Algorithm> locks() {
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "lock_delay", "clock", "validity_from"},
      .defaults = consul_defaults(),
      .make = make<ConsulLock>,
+     .has_owner_id = false,
      .page = page_of_lock,
      .stays_alive = true,
      .is_usual = true,

@@ -36,7 +36,13 @@ int lua_acquire_timeout(lua_State* lua) {
 
 int lua_random_token(lua_State* lua) {
   Client* client = client_if_any(lua);
-  lua_pushstring(lua, std::to_string(client == nullptr ? 1 : client->new_owner_token().value).c_str());
+  lua_pushstring(lua, std::to_string(client == nullptr ? 1 : client->unique_token().value).c_str());
+  return 1;
+}
+
+int lua_current_owner_id(lua_State* lua) {
+  const Client* client = client_if_any(lua);
+  lua_pushstring(lua, std::to_string(client == nullptr ? 1 : client->owner_id().value).c_str());
   return 1;
 }
 
@@ -98,6 +104,7 @@ void register_client_functions(lua_State* lua) {
   lua_register(lua, "wall_time", lua_read_clock<ClockKind::wall>);
   lua_register(lua, "acquire_timeout", lua_acquire_timeout);
   lua_register(lua, "random_token", lua_random_token);
+  lua_register(lua, "current_owner_id", lua_current_owner_id);
   lua_register(lua, "sleep", lua_sleep);
   lua_register(lua, "spawn", lua_spawn);
   lua_register(lua, "renewed", lua_report<false>);

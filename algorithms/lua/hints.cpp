@@ -22,10 +22,13 @@ constexpr Hint syntax_hints[] = {{"\u201C", straight_quotes},
                                  {"+=", "Lua has no +=: write n = n + 1"},
                                  {"//", "Lua 5.1 has no //: a comment begins with --, and math.floor rounds down"},
                                  {" !", "Lua writes ! as not"}};
+constexpr std::string_view only_on_server = "KEYS and ARGV exist only in a script that the lock sends with EVAL";
 /// By the message.
 constexpr Hint library_hints[] = {
     {"global 'os'",
      "a simulation has no os: use now() or wall_time() for milliseconds, and random_token() for a token"},
+    {"global 'KEYS'", only_on_server},
+    {"global 'ARGV'", only_on_server},
     {"global 'io'", "a simulation has no io: use print()"},
     {"global 'require'", "a lock is one file, and redis, etcd and zookeeper need no require"}};
 
@@ -37,6 +40,13 @@ std::string_view line_named_in(const std::string& message, std::string_view scri
 }
 
 }  // namespace
+
+bool is_server_script(std::string_view script) {
+  const auto has = [script](std::string_view part) { return script.find(part) != std::string_view::npos; };
+  if (has("redis.register_function")) return true;
+  const bool is_client_code = has("function acquire") || has("acquire = function") || has("(\"EVAL") || has("('EVAL");
+  return (has("KEYS") || has("ARGV")) && !is_client_code;
+}
 
 std::string with_hint(std::string message, std::string_view script) {
   for (const auto& [sign, hint] : library_hints)

@@ -4,6 +4,7 @@
 
 #include <cmath>
 
+#include "algorithms/lua/hints.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/random.hpp"
 
@@ -69,8 +70,11 @@ void add_name(lua_State* lua, std::string_view name) {
 
 Declarations read_declarations(const LuaSource& source) {
   Interpreter interpreter(source, nullptr);
-  if (!interpreter.run_top_level(10'000, 1000, 1)) return {.problem = interpreter.error()};
-  return declarations_of(interpreter);
+  Declarations declared = interpreter.run_top_level(10'000, 1000, 1) ? declarations_of(interpreter)
+                                                                     : Declarations{.problem = interpreter.error()};
+  if (!declared.problem.empty() && is_server_script(source.text))
+    declared.problem = interpreter.at_line(0, server_script_hint);
+  return declared;
 }
 
 LuaLock::LuaLock(const LockOptions& options, const LockPlace& place, std::unique_ptr<ServiceApi> api)
@@ -95,11 +99,23 @@ void LuaLock::begin(Client& client, LeaseHolder& holder) {
   if (const std::string problem = add_terms_of_scenario(options_, declaration_.terms); !problem.empty()) fail(problem);
 }
 
+void Call::mark_result(LuaMark::Kind kind) const {
+  const Outcome outcome = outcome_of(lua);
+  const bool is_yes = outcome == Outcome::yes;
+  std::string_view value = has_result ? "nil" : "nothing";
+  if (lua_isboolean(lua, 1)) value = is_yes ? "true" : "false";
+  if (lua_isstring(lua, 1) != 0) value = "a string";
+  if (lua_type(lua, 1) == LUA_TNUMBER) value = !is_yes ? "0" : lua_tonumber(lua, 1) == 1 ? "1" : "a number";
+  if (lua_istable(lua, 1)) value = kind == LuaMark::Kind::releases ? "a table" : "a lease";
+  client->add_lua_mark({kind, lock, line, callers, outcome, client->monotonic_now() - began, value});
+}
+
 Call LuaLock::make_call(const Thread& thread, Resource resource) {
   Call call;
   call.lock = resource;
   call.key = key_prefix_ + std::string(client_->name_of(resource));
   call.last_sent = client_->now(ClockKind::monotonic);
+  call.began = client_->monotonic_now();
   call.client = client_;
   call.lua = thread.get();
   call.position = CodePosition::Kind::lua;
@@ -135,7 +151,8 @@ Task<void> LuaLock::run(Call& call, int arguments) {
 
 LocalTime LuaLock::validity_of(lua_State* lua, const LockCall& call, std::string& problem) {
   declaration_.states_validity = false;
-  const LocalTime by_default = api_->session_valid_until().value_or(call.last_sent + options_.ttl);
+  const LocalTime by_default = api_->session_valid_until().value_or(
+      options_.ttl == LockOptions::no_ttl ? LocalTime::never(call.last_sent.clock) : call.last_sent + options_.ttl);
   if (!lua_istable(lua, 1)) return by_default;
   const int top = lua_gettop(lua);
   const bool by_wall = push_field(lua, 1, "clock") == LUA_TSTRING && lua_tostring(lua, -1) == std::string_view("wall");
@@ -159,9 +176,9 @@ Task<AcquireResult> LuaLock::acquire(Client& client, Resource resource) {
   lua_pushlstring(lua, name.data(), name.size());
   if (client.wants_shared()) lua_pushboolean(lua, 1);
   co_await run(call, client.wants_shared() ? 2 : 1);
-  call.mark(outcome_of(lua) == Outcome::yes ? LuaMark::Kind::grants
-            : call.has_result               ? LuaMark::Kind::refuses
-                                            : LuaMark::Kind::returns_nothing);
+  call.mark_result(outcome_of(lua) == Outcome::yes ? LuaMark::Kind::grants
+                   : call.has_result               ? LuaMark::Kind::refuses
+                                                   : LuaMark::Kind::returns_nothing);
   if (const Outcome outcome = outcome_of(lua); outcome != Outcome::yes) co_return outcome;
 
   if (!lua_istable(lua, 1)) {
@@ -179,7 +196,7 @@ Task<AcquireResult> LuaLock::acquire(Client& client, Resource resource) {
       problem = fmt::format("a lease's fencing_token must be a number from 1, but it is {}",
                             lua_isnumber(lua, -1) != 0 ? fmt::format("{}", token) : "no number");
   }
-  if (!problem.empty()) fail(problem);
+  if (!problem.empty()) fail_call(call, problem);
   // A hold ends with the session that owns its key, and no later session renews it.
   if (api_->has_ended(call.session)) {
     if (!declaration_.states_validity)
@@ -212,7 +229,7 @@ Task<Outcome> LuaLock::release(Client&, Lease lease) {
     luaL_unref(call.lua, LUA_REGISTRYINDEX, static_cast<int>(*handle));
   }
   co_await run(call, 1);
-  call.mark(LuaMark::Kind::releases);
+  call.mark_result(LuaMark::Kind::releases);
   co_return outcome_of(call.lua);
 }
 
@@ -223,11 +240,11 @@ Task<AcquireResult> LuaLock::extend(Client&, Lease lease) {
   call.position = CodePosition::Kind::lua_extend;
   push_call(call, "extend", leases_.handle_of(lease));
   co_await run(call, 1);
-  call.mark(outcome_of(call.lua) == Outcome::yes ? LuaMark::Kind::renews : LuaMark::Kind::fails_to_renew);
+  call.mark_result(outcome_of(call.lua) == Outcome::yes ? LuaMark::Kind::renews : LuaMark::Kind::fails_to_renew);
   if (const Outcome outcome = outcome_of(call.lua); outcome != Outcome::yes) co_return outcome;
   std::string problem;
   lease.valid_until = validity_of(call.lua, call, problem);
-  if (!problem.empty()) fail(problem);
+  if (!problem.empty()) fail_call(call, problem);
   co_return lease;
 }
 

@@ -24,11 +24,14 @@ struct Call : LockCall {
   std::uint64_t session = 0;                        ///< to which the last key that it has asked for belongs
   int entry_line = 0;                               ///< where its function begins
   bool has_result = false;
+  MonotonicTime began{};
   std::optional<CodePosition::Kind> position{};  ///< nothing: it is spawned, and its line is not recorded
 
   /// Sets `line` and `callers`. `running`: its own thread, or that of a pcall.
   void note_lines(lua_State* running);
   void mark(LuaMark::Kind kind) const { client->add_lua_mark({kind, lock, line, callers}); }
+  /// Needs: it has returned.
+  void mark_result(LuaMark::Kind kind) const;
   bool has_key_prefix() const { return key != client->name_of(lock); }
 };
 

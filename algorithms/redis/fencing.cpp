@@ -6,6 +6,7 @@
 namespace lockstep {
 
 Task<AcquireResult> Fenced::acquire(Client& client, Resource resource) {
+  const LocalTime began = client.now(options_.clock);
   AcquireResult result = co_await lock_->acquire(client, resource);
   if (!result.granted() || (keeps_own_token_ && result.lease.fencing)) co_return result;
 
@@ -20,6 +21,8 @@ Task<AcquireResult> Fenced::acquire(Client& client, Resource resource) {
     lease.fencing = FencingToken(static_cast<std::uint64_t>(token.value));
     co_return result;
   }
+  if (const LocalTime end = lease.valid_until; !in_time)
+    note_decision(client, resource, {.elapsed = client.now(options_.clock) - began, .validity = end - client.now(end.clock)});
   co_await lock_->release(client, lease);  // a grant without a token, or one that ended meanwhile, is none
   co_return Outcome::no;
 }

@@ -44,6 +44,7 @@ Task<AcquireResult> Redlock::acquire(Client& client, Resource resource) {
   notes.result(LockLine::votes, votes.yes, std::ssize(nodes_));
   notes.times(LockLine::validity, end - start, left);
   notes.decision(LockLine::decision, is_held);
+  note_decision(client, resource, decision_on(votes, is_held, end - start, left));
   if (is_held) co_return lease;
 
   if (own_.unlocks_granted)                                             // Step 5
@@ -111,6 +112,9 @@ Task<AcquireResult> Redlock::extend(Client& client, Lease lease) {
   notes.result(LockLine::renewal_votes, votes.yes, std::ssize(nodes_));
   notes.times(LockLine::renewal_validity, end - start, left);
   notes.decision(LockLine::renewal_decision, votes.yes >= majority_ && left > Duration::zero());
+  LockDecision decision = decision_on(votes, votes.yes >= majority_ && left > Duration::zero(), end - start, left);
+  decision.is_renewal = true;
+  note_decision(client, lease.resource, decision);
   if (votes.yes < majority_) co_return votes.refused > nodes_.size() - majority_ ? Outcome::no : Outcome::unknown;
   if (left <= Duration::zero()) co_return Outcome::no;
   lease.valid_until = end + left;

@@ -16,6 +16,7 @@
 #include "sim/lock/attempts.hpp"
 #include "sim/lock/lock.hpp"
 #include "sim/lock/options.hpp"
+#include "sim/trace/lock_decision.hpp"
 
 namespace lockstep {
 
@@ -60,6 +61,9 @@ class Redlock : public Lock {
   Task<void> unlock_granted(Client& client, Lease lease, Votes votes);
   /// What is left of the TTL after `elapsed`, less the allowance for clock drift.
   Duration validity(Duration elapsed) const { return options_.ttl - elapsed - drift_; }
+  LockDecision decision_on(const Votes& votes, bool is_accepted, Duration elapsed, Duration left) const {
+    return {.is_accepted = is_accepted, .votes = votes.yes, .voters = nodes_.size(), .needed = majority_, .elapsed = elapsed, .validity = left};
+  }
   Duration holder_timeout() const { return own_.holder_timeout.value_or(options_.node_timeout); }
 
   const LockOptions& options_;

@@ -25,6 +25,7 @@ Task<AcquireResult> SetNxPx::acquire(Client& client, Resource resource) {
   if (!lasts_) notes.times(LockLine::validity, answered - began, lease.valid_until - answered);
   notes.decision(LockLine::decision, reply.yes() && !used_up);
   if (reply.yes() && !used_up) co_return lease;
+  if (reply.yes()) note_decision(client, resource, {.elapsed = answered - began, .validity = lease.valid_until - answered});
 
   // An unknown reply may hide a key that was set. Deviation: a client that deletes blindly leaves it alone, since it could not
   // tell whose key it would remove. So do redis-py and Laravel, which only raise an error.

@@ -6,7 +6,7 @@
 namespace lockstep {
 
 Task<AcquireResult> Setnx::acquire(Client& client, Resource resource) {
-  const OwnerToken owner = client.new_owner_token();  // never looked at; it tells records apart in the trace
+  const OwnerToken owner = client.unique_token();  // never looked at; it tells records apart in the trace
   const Request setnx = redis::set_nx(resource, owner);
   const LockNotes notes(client, resource);
   notes.call(LockProcedure::setnx);

@@ -6,7 +6,7 @@
 namespace lockstep {
 
 Task<AcquireResult> SetnxThenExpire::acquire(Client& client, Resource resource) {
-  const OwnerToken owner = client.new_owner_token();
+  const OwnerToken owner = client.unique_token();
   const Request setnx = redis::set_nx(resource, owner);
   const LockNotes notes(client, resource);
   notes.call(losers_expire_ ? LockProcedure::setnx_expire_always : LockProcedure::setnx_expire);

@@ -6,6 +6,7 @@
 namespace lockstep {
 
 Task<AcquireResult> WaitGuarded::acquire(Client& client, Resource resource) {
+  const LocalTime began = client.now(options_.clock);
   const AcquireResult result = co_await lock_->acquire(client, resource);                        // Step 1
   if (!result.granted()) co_return result;
 
@@ -28,6 +29,8 @@ Task<AcquireResult> WaitGuarded::acquire(Client& client, Resource resource) {
   notes.result(LockLine::wait, static_cast<std::int64_t>(confirmed), in_time ? 1 : 0);
   if (confirmed > nodes_.size() / 2 && in_time) co_return result;
 
+  if (const LocalTime end = result.lease.valid_until; !in_time)
+    note_decision(client, resource, {.elapsed = client.now(options_.clock) - began, .validity = end - client.now(end.clock)});
   co_await lock_->release(client, result.lease);                                                 // Step 3
   co_return Outcome::no;
 }

@@ -7,7 +7,7 @@
 namespace lockstep {
 
 Task<AcquireResult> SqlAdvisory::acquire(Client& client, Resource resource) {
-  const OwnerToken owner = client.new_owner_token();  // for the trace: the database knows whose session it is
+  const OwnerToken owner = client.unique_token();  // for the trace: the database knows whose session it is
   // GET_LOCK needs a finite timeout, and gives up before we do.
   const Duration timeout = std::min(options_.node_timeout - options_.node_timeout / 10, LockOptions::no_ttl);
   const Request lock = sql::advisory_lock(resource, owner, timeout, client.patience());

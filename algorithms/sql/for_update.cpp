@@ -22,7 +22,7 @@ constexpr ObjectSettings for_update_settings =
 
 Task<AcquireResult> SqlForUpdate::acquire(Client& client, Resource resource) {
   const ForUpdateOptions& own = options_.own.as<ForUpdateOptions>();
-  const OwnerToken owner = client.new_owner_token();  // for the trace: the database knows whose session it is
+  const OwnerToken owner = client.unique_token();  // for the trace: the database knows whose session it is
   const Request select = sql::select_for_update(resource, owner, own.if_locked, rows_.empty(), client.patience());
   const Reply reply = co_await client.ask(database_, select, options_.node_timeout);
 

@@ -87,6 +87,7 @@ std::vector<Algorithm> locks() {
      .options = {"node_timeout", "retry_count", "retry_delay"},
      .defaults = for_update_defaults(),
      .make = make<SqlForUpdate>,
+     .has_owner_id = false,
      .page = page_of_for_update,
      .is_reentrant = true,
      .if_server_dies = ServerDeath::fails_after_reboot,
@@ -98,6 +99,7 @@ std::vector<Algorithm> locks() {
      .options = {"node_timeout", "retry_count", "retry_delay"},
      .defaults = session_defaults(),
      .make = make<SqlAdvisory>,
+     .has_owner_id = false,
      .page = page_of_advisory,
      .is_reentrant = true,
      .if_server_dies = ServerDeath::fails_after_reboot,
@@ -110,6 +112,7 @@ std::vector<Algorithm> locks() {
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "clock", "extension"},
      .defaults = one_node_defaults(),
      .make = make<SqlVersion>,
+     .has_owner_id = false,
      .page = page_of_version,
      .has_tokens = true},
   };

@@ -1,6 +1,7 @@
 #include "algorithms/sql/row.hpp"
 
 #include "sim/lock/renewal.hpp"
+#include "sim/model/lock_notes.hpp"
 #include "sim/services/sql/requests.hpp"
 
 namespace lockstep {
@@ -13,8 +14,10 @@ Task<AcquireResult> SqlRow::acquire(Client& client, Resource resource) {
   if (reply.no()) co_return Outcome::no;
 
   const Lease lease{.resource = resource, .owner = owner, .valid_until = sent + options_.ttl};
-  const bool used_up = options_.check_elapsed && client.now(options_.clock) >= lease.valid_until;
+  const LocalTime answered = client.now(options_.clock);
+  const bool used_up = options_.check_elapsed && answered >= lease.valid_until;
   if (reply.yes() && !used_up) co_return lease;
+  if (reply.yes()) note_decision(client, resource, {.elapsed = answered - sent, .validity = lease.valid_until - answered});
   co_await release(client, lease);  // an unknown reply may hide a row that was written
   co_return reply.unknown() ? Outcome::unknown : Outcome::no;
 }

@@ -21,7 +21,7 @@ Task<AcquireResult> SqlVersion::acquire(Client& client, Resource resource) {
   const std::int64_t version = row.yes() ? row.version : 0;
   if (is_taken && !is_stale({resource, version, now})) co_return Outcome::no;                                // Step 3
 
-  const OwnerToken owner = client.new_owner_token();
+  const OwnerToken owner = client.unique_token();
   const Request update = sql::take_version(resource, owner, version);
   const Reply taken = co_await client.ask(database_, update, options_.node_timeout);                         // Step 2
   if (!taken.yes()) co_return taken.outcome;

@@ -31,7 +31,7 @@ Task<AcquireResult> ZooKeeperMutex::acquire(Client& client, Resource resource) {
 
 Task<std::optional<AcquireResult>> ZooKeeperMutex::queue_up(Client& client, Resource resource) {
   co_await session_->connected(client);
-  const OwnerToken session = session_->id(), guid = client.new_owner_token();
+  const OwnerToken session = session_->id(), guid = client.unique_token();
   const Reply created =
       co_await create_own_node(client, *session_, resource, part_, guid, own_.finds_own_node);                 // Step 1
   if (!created.yes()) co_return std::nullopt;

@@ -7,7 +7,7 @@ namespace lockstep {
 Task<AcquireResult> CuratorSemaphore::acquire(Client& client, Resource resource) {
   const AcquireResult turn = co_await mutex_.acquire(client, resource);                                          // Step 1
   if (!turn.granted()) co_return turn;
-  const OwnerToken session = session_->id(), name = client.new_owner_token();
+  const OwnerToken session = session_->id(), name = client.unique_token();
   const Reply created = co_await create_own_node(client, *session_, resource, zookeeper::Part::lease, name);     // Step 2
   const auto number = static_cast<std::int32_t>(created.value);
   const Outcome permitted = created.yes() ? co_await wait_for_permit(client, resource, session, name, number) : Outcome::no;

@@ -15,7 +15,7 @@ constexpr Duration spin_delay = 1s;         // StaticHostProvider.next, once it 
 
 Task<void> ZooKeeperSession::connected(Client& client) {
   if (!std::exchange(lives_, true)) {
-    server_ = client.new_owner_token().value / 2 % servers_.size();  // so that clients spread over the ensemble
+    server_ = client.unique_token().value / 2 % servers_.size();  // so that clients spread over the ensemble
     living_ = live(client);
     living_.start();
   }

@@ -7,6 +7,7 @@
 #include "lab/input/input_log.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/help_formatter.hpp"
+#include "cli/common/shipped_paths.hpp"
 #include "lab/input/problem.hpp"
 #include "lab/input/suggestion.hpp"
 #include "lab/scenario/program_name.hpp"
@@ -76,6 +77,7 @@ struct Commands {
       Action action = add(app, context);
       actions.emplace_back(app.get_subcommands(nullptr).at(before), std::move(action));
       add_lock_command(*actions.back().first, *context.parsed_lock_command);
+      accept_shipped_paths(*actions.back().first);
       assign_group(*actions.back().first);
     }
   }

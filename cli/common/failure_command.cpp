@@ -7,7 +7,7 @@
 
 #include "cli/common/run_options.hpp"
 #include "cli/common/scenario_files.hpp"
-#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/cause/tested_cause.hpp"
 #include "lab/analysis/verdict.hpp"
 #include "lab/report/output.hpp"
 #include "lab/report/progress.hpp"

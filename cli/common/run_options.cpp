@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "cli/common/shipped_paths.hpp"
 #include "lab/input/problem.hpp"
 #include "lab/input/units.hpp"
 #include "lab/scenario/variant.hpp"
@@ -45,6 +46,8 @@ std::string read_changes(const std::string& text, std::vector<Change>& changes) 
     const std::size_t end = std::min(text.find(';', begin), text.size());
     ParsedChange change = parse_change(text.substr(begin, end - begin));
     if (!change.change) return "--with: " + change.error;
+    if (Change& one = *change.change; one.pointer == "/algorithm/lua" && one.value.is_string())
+      one.value = own_or_shipped(one.value.get<std::string>());
     changes.push_back(std::move(*change.change));
     begin = end + 1;
   }

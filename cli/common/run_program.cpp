@@ -15,7 +15,6 @@
 #include "cli/common/command_line.hpp"
 #include "cli/common/exit_status.hpp"
 #include "lab/report/output.hpp"
-#include "lab/scenario/program_name.hpp"
 
 namespace {
 
@@ -44,15 +43,6 @@ extern "C" void note_closed_pipe(int signal) {
   std::_Exit(lockstep::bad_input);
 }
 
-/// The manual names shipped files as they lie in a clone.
-void find_if_shipped(std::string& path) {
-  std::error_code error;
-  const std::filesystem::path shipped = std::filesystem::path(lockstep::installed_data_folder()) / path;
-  if (path.find('/') != std::string::npos && !path.starts_with('.') && !std::filesystem::exists(path, error) &&
-      std::filesystem::is_regular_file(shipped, error))
-    path = shipped.lexically_normal().generic_string();
-}
-
 }  // namespace
 
 std::string lockstep::folder_of_this_program(const char* called_as) {
@@ -76,7 +66,6 @@ int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> command
     std::vector<std::string> arguments(argv + 1, argv + argc);
     if (platform::has_own_console() && (argc == 1 || (argc == 2 && is_json_file_name(arguments[0]))))
       arguments.insert(arguments.begin(), "view");  // a double click, or a file that was dropped on the program
-    if (is_installed() && arguments.size() > 1) find_if_shipped(arguments[1]);
     status = lockstep::run_command_line(arguments, {.console = console,
                                                     .program_folder = folder_of_this_program(argv[0]),
                                                     .commands = std::move(commands),

@@ -19,6 +19,7 @@
 #include "lab/scenario/format/reader.hpp"
 #include "lab/input/suggestion.hpp"
 #include "lab/scenario/program_name.hpp"
+#include "lab/scenario/variant.hpp"
 
 namespace lockstep {
 namespace {
@@ -81,10 +82,8 @@ ReadValues values_after_changes(const std::string& file, const std::vector<Chang
                                 std::vector<Json>* unchanged = nullptr) {
   ReadValues values = read_values_of_file(file, command);
   if (unchanged != nullptr) unchanged->push_back(values.json.value_or(Json()));
-  for (const Change& change : changes) {
-    if (!values.json) break;
-    if (std::optional<Problem> problem = make_change(change, *values.json, command)) values.problems.push_back(*problem);
-  }
+  if (!values.json) return values;
+  for (Problem& problem : apply_changes(changes, *values.json, command).problems) values.problems.push_back(std::move(problem));
   return values;
 }
 

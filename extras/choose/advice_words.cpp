@@ -333,7 +333,18 @@ double jobs_with_lost_majority(const JobSystem& system, const Option& option) {
 }
 
 /// Any setting can turn a lock off, and any call can take the work out of it. So there is good news only if all were
-/// understood.
+/// understood, about the present setting and about an advised one alike.
+std::string doubt_about_text(const JobSystem& system, const Findings& found) {
+  if (!system.unused_settings.empty()) return unread_doubt(system.unused_settings);
+  const bool is_good_news = system.symptom == Symptom::none && meets_target(system, found);
+  return is_good_news && system.unread_code && !system.unread_code->empty() ? unread_doubt(*system.unread_code) : "";
+}
+
+std::string doubt_about_samples(const JobSystem& system, const Findings& found) {
+  return system.symptom == Symptom::none && meets_target(system, found) ? sample_doubt(system, found.option) : "";
+}
+
+/// Why there is no verdict.
 std::string doubt_of(const JobSystem& system, const Changes& changes) {
   if (const double more = jobs_with_lost_majority(system, changes.advised->option);
       system.doubt.empty() && !system.tolerates_none() && more > system.target())
@@ -341,18 +352,26 @@ std::string doubt_of(const JobSystem& system, const Changes& changes) {
         "most nodes restart during about {} jobs a month, and lose their keys, which is not simulated. Turn on "
         "persistence with fsync (--durable yes), or delay restarts by the TTL.",
         count_words(more));
-  if (!system.doubt.empty() || changes.advised != changes.present || is_overloaded(*changes.present) ||
+  const bool is_change = changes.advised != changes.present;
+  if (!system.doubt.empty() || (is_change && system.symptom != Symptom::none) || is_overloaded(*changes.present) ||
       !lack_of_advice(system, changes).empty())
     return system.doubt;
-  if (!system.unused_settings.empty()) return unread_doubt(system.unused_settings);
-  if (system.symptom != Symptom::none || !meets_target(system, *changes.present)) return "";
-  if (system.unread_code && !system.unread_code->empty()) return unread_doubt(*system.unread_code);
-  return sample_doubt(system, changes.present->option);
+  // A small sample leaves the direction of a change right, so unproven_words() only qualifies it.
+  const std::string about_text = doubt_about_text(system, *changes.advised);
+  return about_text.empty() && !is_change ? doubt_about_samples(system, *changes.advised) : about_text;
+}
+
+/// The present setting misses the target as it was simulated, and only its cure is in doubt.
+bool doubts_only_change(const JobSystem& system, const Changes& changes, const Advice& advice) {
+  return !advice.doubt.empty() && system.doubt.empty() && changes.advised != changes.present &&
+         !system.has_guessed_ttl && changes.present->doubled.value > system.target() &&
+         jobs_with_lost_majority(system, changes.advised->option) <= system.target();
 }
 
 /// What would keep the advised setting from getting a verdict, once it is the present one.
 std::string unproven_words(const JobSystem& system, const Findings& advised) {
-  const std::string doubt = meets_target(system, advised) ? sample_doubt(system, advised.option) : "";
+  std::string doubt = doubt_about_text(system, advised);
+  if (doubt.empty()) doubt = doubt_about_samples(system, advised);
   return doubt.empty() ? "" : "But " + doubt;
 }
 
@@ -362,7 +381,9 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
       "Today", sentences({diagnosis(system, present), target_words(system, present), objection(system, present),
                           skipped_ticks(system, present),
                           present.doubled.value < 0.01 ? host_start_words(system, present.option) : ""})};
-  if (!advice.doubt.empty()) return {{"Today", "Unknown."}, {"Change", "No verdict: " + advice.doubt}};
+  if (!advice.doubt.empty())
+    return {doubts_only_change(system, changes, advice) ? today : AnswerLine{"Today", "Unknown."},
+            {"Change", "No verdict: " + advice.doubt}};
   const std::string lack = lack_of_advice(system, changes);
   if (advice.is_partial && &advised == &present) return {today};
   if (!lack.empty()) return {today, {"Change", lack}};
@@ -595,10 +616,11 @@ void write_answer(const JobSystem& system, const Changes& changes, Advice& advic
   const LibraryTerms& terms = terms_of(present.option);
   advice.doubt = doubt_of(system, changes);
   const bool expects_target = system.tolerate && system.symptom == Symptom::none;
-  advice.result = !advice.doubt.empty() ? analysis::TestResult::not_tested
-                  : expects_target && (system.tolerates_none() || !meets_target(system, present))
+  const bool is_today_known = advice.doubt.empty() || doubts_only_change(system, changes, advice);
+  advice.result = is_today_known && expects_target && (system.tolerates_none() || !meets_target(system, present))
                       ? analysis::TestResult::failed
-                      : analysis::TestResult::held;
+                  : advice.doubt.empty() ? analysis::TestResult::held
+                                         : analysis::TestResult::not_tested;
   advice.warnings = {advice.is_partial ? "Interrupted: this is what is known so far." : "", input_warnings(system),
                      zero_words(system, present)};
   advice.caveats = {

@@ -34,6 +34,8 @@ std::string_view obstacle_of(FaultKind kind) {
       return "a real server cannot be slowed by a factor; \"slow_link\" can be enacted";
     case FaultKind::slow_command:
       return "no slow command is sent to a real server; a pause (\"stop\") of it has the same effect";
+    case FaultKind::cancel:
+      return "a real worker's call of its library cannot be cancelled";
   }
   return "this fault happens inside the server, and only signals, the network and clock steps are enacted";
 }
@@ -110,6 +112,11 @@ std::vector<std::string> obstacles_in(const Scenario& scenario) {
   if (std::any_of(scenario.clients.begin(), scenario.clients.end(),
                   [&](const ClientSpec& client) { return drifts(client.clock, scenario.duration); }))
     problems.emplace_back("/clients: a clock drifts, and a real one cannot be made to");
+  if (std::any_of(scenario.clients.begin(), scenario.clients.end(),
+                  [](const ClientSpec& client) { return !client.process.empty() || client.owner_id != OwnerId::task; }))
+    problems.emplace_back(
+        "/clients: each is a real process with its library's owner id, so \"process\" and \"owner_id\" cannot be "
+        "enacted");
   check_faults(scenario, problems);
   return problems;
 }

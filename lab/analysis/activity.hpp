@@ -19,4 +19,28 @@ inline TrueTime end_of_activity(const Run& run) {
   return last;
 }
 
+/// From the worst to the best. The journals of searches store the numbers.
+enum class Firing : std::uint8_t { never, after_clients, in_time };
+
+/// How the faults of a run's scenario have fired. Needs: the run outlives this.
+class Firings {
+ public:
+  explicit Firings(const Run& run) : run_(&run) {}
+
+  Firing of(std::size_t fault) {
+    const TrueTime begin = run_->fault_begins.at(fault);
+    if (begin == TrueTime::max()) return Firing::never;
+    return begin <= clients_done() ? Firing::in_time : Firing::after_clients;
+  }
+  /// It takes a pass over the history, which most runs of a sweep do not need.
+  TrueTime clients_done() {
+    if (done_ == TrueTime::max()) done_ = end_of_activity(*run_);
+    return done_;
+  }
+
+ private:
+  const Run* run_;
+  TrueTime done_ = TrueTime::max();
+};
+
 }  // namespace lockstep

@@ -6,18 +6,6 @@
 #include "sim/check/conclusion.hpp"
 
 namespace lockstep {
-namespace {
-
-/// Of the checks that one mechanism violates, the one with the lowest rank is the root.
-std::ptrdiff_t root_rank(Check check) {
-  static constexpr Check order[] = {
-      Check::mutual_exclusion, Check::lease_overlap, Check::raft_safety, Check::stale_write,     Check::lost_update,
-      Check::oversold,         Check::ran_twice,     Check::token_order, Check::foreign_release, Check::deadlock,
-      Check::stuck_lock,       Check::starvation,    Check::never_ran};
-  return std::find(std::begin(order), std::end(order), check) - std::begin(order);
-}
-
-}  // namespace
 
 std::vector<Failure> failures_in(const Run& run) {
   std::vector<std::size_t> all(run.violations.size());
@@ -27,31 +15,32 @@ std::vector<Failure> failures_in(const Run& run) {
 
 std::vector<Failure> failures_in(const Run& run, std::span<const std::size_t> violations) {
   if (violations.empty()) return {};
-  std::vector<Violation> chosen;
-  for (const std::size_t i : violations) chosen.push_back(run.violations[i]);
-  const std::vector<Cause> causes = causes_of(run.trace, exports::Story(run.trace, run.history), chosen);
+  const RunAccount told(run);
   std::vector<Failure> failures;
-  for (std::size_t i = 0; i < causes.size(); ++i) {
-    const Check check = chosen[i].check;
+  for (const std::size_t i : violations) {
+    const Check check = run.violations[i].check;
+    const Mechanism mechanism = mechanism_of(told.account, run.violations[i]);
     auto failure = std::find_if(failures.begin(), failures.end(), [&](const Failure& each) {
       if (is_user_check(check) || is_user_check(each.check)) return each.check == check;
-      return each.mechanism == causes[i].mechanism;
+      return each.mechanism == mechanism;
     });
-    if (failure == failures.end()) failure = failures.insert(failure, {check, causes[i].mechanism, {}, i, {}});
+    if (failure == failures.end()) failure = failures.insert(failure, {check, mechanism, {}, i});
     failure->checks.set(static_cast<std::size_t>(check));
     if (root_rank(check) >= root_rank(failure->check)) continue;
     failure->check = check;
     failure->violation = i;
-  }
-  for (Failure& failure : failures) {
-    failure.cause = describe(run.trace, causes[failure.violation]);
-    failure.violation = violations[failure.violation];
   }
   const auto rank = [](const Failure& one) {
     return std::tuple(!corrupts_data(one.checks), root_rank(one.check), one.violation);
   };
   std::sort(failures.begin(), failures.end(), [&](const Failure& a, const Failure& b) { return rank(a) < rank(b); });
   return failures;
+}
+
+Failure with_cause(const Run& run, Failure failure) {
+  failure.steps = cause_of(RunAccount(run).account, run.violations.at(failure.violation));
+  failure.cause = describe(failure.steps);
+  return failure;
 }
 
 CheckSet violated_checks(const Run& run) {

@@ -20,14 +20,26 @@ struct Failure {
   Mechanism mechanism{};
   CheckSet checks;            ///< `check` and its consequences
   std::size_t violation = 0;  ///< index into Run::violations of the first violation of `check`
-  std::string cause;          ///< one sentence without a final full stop; never empty
-  std::string brief_cause{};  ///< as a reason and steps, with rounded times; only with_tested_cause() words it
+  std::string cause{};  ///< without a final full stop. Searches compare many failures, so only with_cause() words it
+  Cause steps{};        ///< the same, for a list
+};
+
+/// The account of a run, with what it is derived from. Needs: the run outlives it.
+struct RunAccount {
+  explicit RunAccount(const Run& run)
+      : story(run.trace, run.history), account(run.trace, run.history, story, run.violations, run.bounds) {}
+
+  const exports::Story story;
+  const account::Account account;
 };
 
 /// Each (check, mechanism) once, worst first: data corruption, then other safety violations, then liveness.
 std::vector<Failure> failures_in(const Run& run);
 /// The same of some of its violations, given by index in ascending order.
 std::vector<Failure> failures_in(const Run& run, std::span<const std::size_t> violations);
+
+/// With its `cause_of`. Needs: it is one of `failures_in(run)`.
+Failure with_cause(const Run& run, Failure failure);
 
 CheckSet violated_checks(const Run& run);
 std::vector<Check> listed_checks(const CheckSet& checks);

@@ -93,18 +93,17 @@ std::vector<FaultEffect> fault_effects(const Scenario& scenario, const Run& run,
   // Each fault counts as a whole run, and so does a known one. Otherwise the split of a sweep would decide which are
   // tested.
   const std::uint64_t tested = std::max<std::uint64_t>(events_max / (run.counters.events + 100), 4);
-  std::optional<TrueTime> done;
+  Firings firings(run);
   const auto effect_of = [&](std::size_t i) {
     if (i < known.size() && known[i] == FaultEffect::changed) return FaultEffect::changed;
-    if (run.fault_begins[i] == TrueTime::max()) return FaultEffect::unfired;
+    if (firings.of(i) == Firing::never) return FaultEffect::unfired;
     if (run.fault_begins[i] > run.trace.end()) return FaultEffect::untested;
-    if (!done) done = end_of_activity(run);
-    const bool is_late = run.fault_begins[i] > *done;
+    const bool is_late = firings.of(i) == Firing::after_clients;
     // Clients that loop are never done, so it may be this fault that has stopped them.
     const bool may_have_stopped_them = is_late && has_endless_work(scenario);
     if (is_late && run.violations.empty() && !may_have_stopped_them) return FaultEffect::late;
     if (i >= tested) return FaultEffect::untested;
-    if (!is_same_without(i, scenario, run, may_have_stopped_them ? run.trace.end() : *done))
+    if (!is_same_without(i, scenario, run, may_have_stopped_them ? run.trace.end() : firings.clients_done()))
       return FaultEffect::changed;
     return is_late ? FaultEffect::late : FaultEffect::none;
   };

@@ -147,7 +147,7 @@ class ProgressProbe {
     return proof(was_held ? fmt::format("{} cannot acquire {} although it has no holder from {} on",
                                         names_of(run_.trace, first.clients), lock, words_of(first.begin))
                           : "no client acquires " + lock,
-                 failures_in(run_, {&index, 1}).front(), true);
+                 with_cause(run_, failures_in(run_, {&index, 1}).front()), true);
   }
 
   std::optional<NoProgress> no_grant() const {
@@ -282,6 +282,7 @@ Activity activity_of(const Run& run) {
   std::set<ProcessId> clients;
   std::set<Resource> locks;
   for (const Acquisition& one : run.history.acquisitions()) {
+    if (one.cancelled) clients.insert(one.client);  // no lock could have served it
     if (!one.granted) continue;
     clients.insert(one.client);
     locks.insert(one.resource);

@@ -27,7 +27,9 @@ TestCase case_of(const Judged& one, bool is_any_exercised) {
   }
   // A sound file may forbid more than its clients can do, as long as it tests something.
   const bool is_vacuous = !is_any_exercised && one.outcome != Judged::Outcome::left_out;
-  if (one.is_intended || (one.outcome <= Judged::Outcome::removed && !is_vacuous)) return test;
+  if (one.is_intended || one.outcome == Judged::Outcome::removed ||
+      (one.outcome == Judged::Outcome::held && !is_vacuous))
+    return test;
   test.status = one.outcome == Judged::Outcome::undecided || is_vacuous ? Status::not_tested : Status::note;
   test.message = fmt::format("{} {} ({})", one.text,
                              one.outcome == Judged::Outcome::undecided  ? "is undecided"

@@ -1,6 +1,7 @@
 #include "lab/analysis/waits.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "lab/analysis/failure.hpp"
 #include "lab/analysis/programs.hpp"
@@ -15,7 +16,7 @@ bool excuses_waiting(const FaultSpec& fault, const Scenario& scenario) {
   if (kills)
     return std::none_of(scenario.clients.begin(), scenario.clients.end(),
                         [&fault](const ClientSpec& client) { return client.name == fault.processes.front(); });
-  return fault.kind != FaultKind::restart && fault.kind != FaultKind::step_clock;
+  return fault.kind != FaultKind::restart && fault.kind != FaultKind::step_clock && fault.kind != FaultKind::cancel;
 }
 
 /// A paused or partitioned client that waits by itself blocks nobody.
@@ -23,10 +24,15 @@ bool only_victims_wait(const Violation& violation, const Scenario& scenario, con
   if (violation.check == Check::never_ran) return false;
   const auto end = violation.check == Check::starvation ? violation.clients.begin() + 1 : violation.clients.end();
   return std::all_of(violation.clients.begin(), end, [&](ProcessId client) {
-    const std::vector<std::string> alone = {std::string(trace.name_of(client))};
-    return std::any_of(scenario.faults.begin(), scenario.faults.end(), [&alone](const FaultSpec& fault) {
-      return fault.processes == alone ||
-             std::find(fault.groups.begin(), fault.groups.end(), alone) != fault.groups.end();
+    std::set<std::string_view> tasks;
+    for (const ProcessId task : trace.with_all_tasks({client})) tasks.insert(trace.name_of(task));
+    const auto is_its_process = [&tasks](const std::vector<std::string>& names) {
+      return !names.empty() &&
+             std::all_of(names.begin(), names.end(), [&](auto& name) { return tasks.contains(name); });
+    };
+    return std::any_of(scenario.faults.begin(), scenario.faults.end(), [&](const FaultSpec& fault) {
+      return (fault.kind != FaultKind::cancel && is_its_process(fault.processes)) ||
+             std::any_of(fault.groups.begin(), fault.groups.end(), is_its_process);
     });
   });
 }

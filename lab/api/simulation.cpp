@@ -17,6 +17,7 @@
 #include "lab/scenario/format/catalogue.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/write.hpp"
+#include "lab/scenario/variant.hpp"
 #include "lab/sweep/engine/experiment.hpp"
 #include "lab/sweep/experiment/whole_file.hpp"
 #include "sim/kernel/defect.hpp"
@@ -124,8 +125,8 @@ Simulation Simulation::with(std::string_view change) const {
   const ParsedChange parsed = parse_change(change);
   if (!parsed.change) throw InputError("with: " + parsed.error);
   Source changed = *source_;
-  if (const std::optional<Problem> problem = make_change(*parsed.change, changed.json, changed.lock_command))
-    reject_scenario(changed.file, {*problem});
+  const AppliedChanges applied = apply_changes({&*parsed.change, 1}, changed.json, changed.lock_command);
+  if (!applied.problems.empty()) reject_scenario(changed.file, applied.problems);
   changed.changes.push_back(*parsed.change);
   return Simulation(std::move(changed));
 }
@@ -145,8 +146,8 @@ RunResult Simulation::run(std::optional<std::uint64_t> seed) const {
   if (lacks_expected_violation(summary, source_->changes))
     excuse_removed_violations(
         summary, scenario(), done,
-        *read_scenario_json(source_->unchanged, source_->file, source_->base_directory, source_->lock_command)
-             .scenario);
+        *read_scenario_json(source_->unchanged, source_->file, source_->base_directory, source_->lock_command).scenario,
+        source_->changes);
   const std::string blocked = summary.verdict.passed() ? api::no_progress_text(scenario()) : "";
   std::map<std::string, double> metrics;
   for (const Metric& metric : summary.numbers) metrics.emplace(metric.name, metric.number());

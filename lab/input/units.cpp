@@ -7,6 +7,7 @@
 
 #include "sim/kernel/ascii.hpp"
 #include "lab/input/limits.hpp"
+#include "lab/input/scanning.hpp"
 #include "sim/kernel/duration_text.hpp"
 
 namespace lockstep {
@@ -206,6 +207,29 @@ std::string format_rate(Duration interval) {
     }
   }
   return shortest.empty() ? "1/s" : shortest;
+}
+
+std::optional<ShareOfTtl> parse_share_of_ttl(std::string_view text) {
+  using namespace scanning;
+  constexpr std::size_t length_max = 40;  // so that no product overflows
+  if (text.size() > length_max) return std::nullopt;
+  ShareOfTtl share;
+  bool has_ttl = false;
+  for (bool divides = false;;) {
+    text = stripped(text);
+    if (equal_ignoring_case(text.substr(0, 3), "ttl")) {
+      if (divides || std::exchange(has_ttl, true)) return std::nullopt;
+      text.remove_prefix(3);
+    } else {
+      const std::optional<Duration> billionths = parse_measured(take_while(text, "0123456789."), 1s);
+      if (!billionths || *billionths <= Duration(0)) return std::nullopt;
+      (divides ? share.denominator : share.numerator) *= static_cast<double>(billionths->count()) / 1e9;
+    }
+    text = stripped(text);
+    if (text.empty()) return has_ttl ? std::optional(share) : std::nullopt;
+    divides = skip(text, "/");
+    if (!divides && !skip(text, "*") && !equal_ignoring_case(text.substr(0, 3), "ttl")) return std::nullopt;
+  }
 }
 
 std::optional<double> parse_percentile(std::string_view name) {

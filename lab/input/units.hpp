@@ -40,6 +40,13 @@ std::optional<Duration> parse_rate(std::string_view text);
 /// Its inverse, in the unit that makes it shortest: "0.2/s", "2/min".
 std::string format_rate(Duration interval);
 
+/// Kept as a fraction, so that a third of 3 s is exactly 1 s.
+struct ShareOfTtl {
+  double numerator = 1, denominator = 1;
+};
+/// "ttl/3", "2*ttl/3", "0.4 * TTL", "2/3 ttl": the TTL once, multiplied and divided by positive decimal numbers.
+std::optional<ShareOfTtl> parse_share_of_ttl(std::string_view text);
+
 /// The 99.9 of "p99.9", and 50 for "median". Nothing for something else, and for what is not between 0 and 100.
 std::optional<double> parse_percentile(std::string_view name);
 /// The inverse.

@@ -29,6 +29,9 @@ bool is_prometheus_text(std::string_view text);
 /// Reads a summary too, and the JSON result of a query.
 Sample read_histogram(std::string_view text, const MeasurementOptions& options, Problems& problems);
 
+bool is_ping_output(std::string_view text);
+Sample read_ping_output(std::string_view text, const MeasurementOptions& options, Problems& problems);
+
 // Wording that the readers share.
 
 /// Three significant digits: "12.3ms".

@@ -70,6 +70,10 @@ MeasurementsResult read_measurements_text(std::string_view text, std::string_vie
   } else if (measuring::is_prometheus_text(std::string_view(plain).substr(0, detection_bytes))) {
     format = MeasurementFormat::histogram;
     sample = measuring::read_histogram(plain, options, problems);
+  } else if (options.column.empty() && options.column_number == 0 &&
+             measuring::is_ping_output(std::string_view(plain).substr(0, detection_bytes))) {
+    format = MeasurementFormat::ping;
+    sample = measuring::read_ping_output(plain, options, problems);
   } else {
     sample = measuring::read_table(plain, options, problems);
     const std::string_view foreign = problems.empty() ? "" : measuring::foreign_format_of(text, plain);

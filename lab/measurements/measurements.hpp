@@ -1,5 +1,5 @@
-// Reads a file of measured durations: a CSV or TSV table, a GC log of the JVM, Go or Node.js, or Prometheus metrics.
-// The format is detected from the content. docs/guides/measurements.md lists what is accepted.
+// Reads a file of measured durations: a CSV or TSV table, a GC log of the JVM, Go or Node.js, Prometheus metrics, or
+// the output of ping. The format is detected from the content. docs/guides/measurements.md lists what is accepted.
 #pragma once
 
 #include <cstddef>
@@ -14,7 +14,7 @@
 
 namespace lockstep {
 
-enum class MeasurementFormat : std::uint8_t { table, gc_log, histogram };  ///< histogram: or a summary
+enum class MeasurementFormat : std::uint8_t { table, gc_log, histogram, ping };  ///< histogram: or a summary
 
 /// What the durations are wanted for. For jobs and pauses, a metric is picked by its name, and a histogram gives the
 /// longest durations that it allows, so that advice errs on the safe side.
@@ -30,6 +30,7 @@ struct MeasurementOptions {
   /// Without a column, read the first if it is numeric, instead of looking for the one that holds durations.
   bool prefers_first_column = false;
   Measured wanted = Measured::anything;
+  bool wants_one_way_delays = false;  ///< so round trips are halved
 };
 
 struct Measurements {

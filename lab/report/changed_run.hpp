@@ -15,6 +15,7 @@ bool lacks_expected_violation(const Summary& changed, const std::vector<Change>&
 
 /// If the change has only removed violations, and the work still gets done, the expectations that described those no
 /// longer fail. Any other expectation stays as it is. `run` is that of `scenario`, which `changed` summarises.
-void excuse_removed_violations(Summary& changed, const Scenario& scenario, const Run& run, const Scenario& unchanged);
+void excuse_removed_violations(Summary& changed, const Scenario& scenario, const Run& run, const Scenario& unchanged,
+                               const std::vector<Change>& changes);
 
 }  // namespace lockstep

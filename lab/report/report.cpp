@@ -9,7 +9,7 @@
 #include "lab/input/units.hpp"
 #include "sim/kernel/duration_text.hpp"
 #include "sim/kernel/phrases.hpp"
-#include "lab/report/cause_json.hpp"
+#include "lab/report/cause_lines.hpp"
 #include "lab/report/caveat_lines.hpp"
 #include "lab/report/seed_text.hpp"
 #include "lab/report/test_cases.hpp"
@@ -19,13 +19,6 @@
 
 namespace lockstep {
 namespace {
-
-void write_steps(TextPage& page, const CauseSteps& cause) {
-  if (!cause.reason.empty()) page.paragraph(cause.reason);
-  for (std::size_t i = 0; i < cause.steps.size(); ++i)
-    page.hanging(fmt::format("{}. ", i + 1), page.wording(cause.steps[i].text, cause.steps[i].brief) + '.');
-  if (!cause.remark.empty()) page.paragraph(cause.remark);
-}
 
 constexpr std::size_t title_width_min = 20;
 
@@ -198,6 +191,12 @@ void write_verdict(TextPage& page, const Summary& summary, const analysis::TestV
   if (summary.number("acquisitions") > 0) page.hanging("On lock loss: ", summary.lock_loss + ".");
 }
 
+void write_steps_of_breach(TextPage& page, const Summary& summary) {
+  if (summary.steps.steps.empty()) return;
+  page.heading("Cause");
+  write_steps(page, summary.steps);
+}
+
 /// What a brief page has in place of the numbers and the lists of violations and expectations.
 void write_brief(TextPage& page, const Summary& summary) {
   page.part(Shown::always);
@@ -222,10 +221,9 @@ void write_brief(TextPage& page, const Summary& summary) {
     });
     if (has_several) page.hanging("All violations: ", fmt::format("{}.", fmt::join(counts, ", ")));
     page.heading(has_several ? "Cause of the worst" : "Cause");
-    if (summary.cause_json && !summary.cause_json->is_one_sentence)
-      write_steps(page, summary.cause_json->steps);
-    else
-      page.paragraph(summary.cause.empty() ? summary.violations.front().text : page.wording(summary.cause, summary.brief_cause) + ".");
+    summary.cause.empty() ? page.paragraph(summary.violations.front().text) : write_steps(page, summary.steps);
+  } else {
+    write_steps_of_breach(page, summary);
   }
   page.part(Shown::if_room);
   if (!summary.timeline.empty()) page.raw("");
@@ -291,13 +289,10 @@ void write_next(TextPage& page, const Summary& summary, const std::string& argum
 }
 
 void write_cause(TextPage& page, const Summary& summary) {
-  if (summary.violations.empty()) return;
+  if (summary.violations.empty()) return write_steps_of_breach(page, summary);
   page.heading(summary.cause.empty() ? "Violations" : "Cause");
   if (!summary.cause.empty()) {
-    if (summary.cause_json && !summary.cause_json->is_one_sentence)
-      write_steps(page, summary.cause_json->steps);
-    else
-      page.paragraph(summary.cause + ".");
+    write_steps(page, summary.steps);
     page.raw("");
   }
   for (const ReportedViolation& violation : summary.violations)
@@ -511,7 +506,7 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
                {"lock_loss", summary.lock_loss},
                {"checks", checks},
                {"caveats", json_of_caveats(summary.caveats)},
-               {"cause", summary.cause_json ? summary.cause_json->value : Json()}};
+               {"cause", summary.cause_json}};
   std::vector<analysis::Caveat> of_many_runs = summary.experiment_caveats;
   for (const JudgedExpectation& one : summary.expectations)
     if (one.caveat && one.caveat->kind == CaveatKind::inconclusive)

@@ -12,7 +12,7 @@
 #include "lab/analysis/contract/breach_cause.hpp"
 #include "lab/analysis/contract/judge.hpp"
 #include "lab/analysis/run_expectations.hpp"
-#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/cause/tested_cause.hpp"
 #include "lab/analysis/progress.hpp"
 #include "sim/check/words.hpp"
 #include "algorithms/command/child/lock_command.hpp"
@@ -71,25 +71,6 @@ std::vector<UnmetWish> unmet_wishes(const Scenario& scenario, const Run& run) {
 void warn_of(const analysis::Caveat& caveat, Summary& summary) {
   if (std::count(summary.warnings.begin(), summary.warnings.end(), caveat.text + '.') == 0)
     summary.warnings.push_back(caveat.text + '.');
-}
-
-void state_cause(Summary& summary, const Cause& cause, const Run& run, const std::string& places = "") {
-  summary.cause = describe(run.trace, cause);
-  summary.brief_cause = describe_briefly(run.trace, cause);
-  const Violation& worst = run.violations[*headline_violation(run.violations)];
-  CauseSteps steps = steps_of(run.trace, exports::Story(run.trace, run.history), run.violations, worst, cause);
-  if (!places.empty()) steps.remark += (steps.remark.empty() ? "" : " ") + places + '.';
-  summary.cause_json = std::make_shared<CauseJson>(run.trace, worst, cause, std::move(steps));
-}
-
-void blame_breach(Summary& summary, const analysis::Breach& breach, Cause cause, const Scenario& scenario, const Run& run) {
-  std::string places;
-  for (std::size_t i = 1; i < breach.places.size(); ++i)
-    places += (i == 1 ? "Also involved: " : "; ") + place_text(breach.places[i], scenario);
-  state_cause(summary, cause, run, places);
-  cause.evidence.back().detail = fmt::format("the lock broke the obligation {}", name_of(breach.obligation));
-  summary.brief_cause = describe_briefly(run.trace, cause) + (places.empty() ? "" : ". " + places);
-  summary.is_caused_by_breach = true;
 }
 
 }  // namespace
@@ -174,10 +155,10 @@ Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
 }
 
 void add_cause(Summary& summary, const Scenario& scenario, const Run& run) {
-  Cause cause;
   if (const std::optional<std::size_t> worst = headline_violation(run.violations)) {
-    cause = tested_cause_of(scenario, run, run.violations[*worst]);
-    state_cause(summary, cause, run);
+    summary.steps = tested_cause_of(scenario, run, run.violations[*worst]);
+    summary.cause = describe(summary.steps);
+    summary.cause_json = json_of(run.trace, run.violations[*worst], summary.steps);
   }
   // A contract takes further runs, which a child process with its output and side effects gets only for a reason.
   const bool is_suspected = !run.violations.empty() || scenario.is_counterexample;
@@ -185,8 +166,9 @@ void add_cause(Summary& summary, const Scenario& scenario, const Run& run) {
   if (!run.trace.observed().everything() || !(find_algorithm(scenario.algorithm.name)->terms_are_declared || shows_only_breach) ||
       (scenario.algorithm.name == command_algorithm && !is_suspected))
     return;
-  if (const auto breach = add_broken_obligation(summary, scenario, run))
-    if (const auto blamed = cause_by_breach(cause, *breach, run)) blame_breach(summary, *breach, *blamed, scenario, run);
+  const std::optional<analysis::Breach> breach = add_broken_obligation(summary, scenario, run);
+  if (breach && has_led_to_failure(*breach, run)) summary.cause_json["broken"] = breach->what;
+  if (breach && run.violations.empty()) summary.steps = cause_of_events(RunAccount(run).account, breach->evidence);
 }
 
 std::string broken_obligation_text(const Scenario& scenario, const Run& run) {

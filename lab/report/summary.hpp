@@ -8,10 +8,12 @@
 #include <string>
 #include <vector>
 
+#include "lab/analysis/cause/cause.hpp"
 #include "lab/analysis/contract/obligation.hpp"
 #include "lab/analysis/expectations.hpp"
 #include "lab/analysis/test_verdict.hpp"
 #include "lab/analysis/verdict.hpp"
+#include "lab/input/json_text.hpp"
 #include "sim/check/check_table.hpp"
 #include "sim/check/conclusion.hpp"
 #include "lab/report/exercise.hpp"
@@ -20,7 +22,6 @@
 
 namespace lockstep {
 
-struct CauseJson;
 
 struct ReportedViolation {
   Check check{};
@@ -69,14 +70,14 @@ struct Summary {
   std::string stuck_title{title_of(Check::stuck_lock)};  ///< or a more specific term, by the cause
   analysis::Verdict verdict{};
   std::vector<std::string> timeline{};  ///< in text; only summarise_with_cause draws it
-  std::string brief_cause{}, brief_broken{};  ///< with rounded times
-  bool is_caused_by_breach = false;           ///< `cause` is worded from the evidence of `broken`
+  std::string brief_broken{};  ///< with rounded times
   std::vector<analysis::Caveat> caveats{};
   std::vector<analysis::Caveat> experiment_caveats{};
   CheckSet violated{};  ///< by the run, or by those of the experiment
   Expectations declared{};
   analysis::TestRules rules{};
-  std::shared_ptr<const CauseJson> cause_json{};
+  Cause steps{};  ///< of `cause`
+  Json cause_json{};
   std::string costs{};  ///< throughput, waits and so on; empty in a run with few acquires
   bool has_arrivals = false, outgrew_trace = false, has_random_faults = false;
 

@@ -68,13 +68,14 @@ std::string TextPage::take() {
   struct Kept {
     std::string text;
     bool is_needed;
+    std::vector<std::string> shorter{};
     std::size_t lines() const { return static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n')); }
   };
   std::vector<Kept> kept;
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     const std::size_t end = i + 1 < parts_.size() ? parts_[i + 1].begin : text_.size();
     if (parts_[i].shown != Shown::in_details)
-      kept.push_back({text_.substr(parts_[i].begin, end - parts_[i].begin), parts_[i].shown == Shown::always});
+      kept.push_back({text_.substr(parts_[i].begin, end - parts_[i].begin), parts_[i].shown == Shown::always, parts_[i].shorter});
   }
   const auto joined = [&kept] {
     Kept all{};
@@ -83,6 +84,13 @@ std::string TextPage::take() {
   };
   // A narrow terminal gets the same answer, in more lines.
   const std::size_t room = screen_lines * std::max(width_, page_width) / width_ - 1;
+  const auto needed = [&kept] {
+    std::size_t sum = 0;
+    for (const Kept& one : kept) sum += one.is_needed ? one.lines() : 0;
+    return sum;
+  };
+  for (Kept& one : kept)
+    for (auto text = one.shorter.begin(); text != one.shorter.end() && needed() > room; ++text) one.text = *text;
   for (auto one = kept.rbegin(); one != kept.rend() && joined().lines() > room; ++one)
     if (!one->is_needed) one->text.clear();
   while (joined().lines() > room) {

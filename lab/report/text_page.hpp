@@ -35,8 +35,14 @@ class TextPage {
 
   /// Begins a part. On a brief console the last parts that are `if_room` go until the page has `screen_lines`.
   void part(Shown shown) { parts_.push_back({text_.size(), shown}); }
+  Shown shown() const { return parts_.back().shown; }
+  /// What replaces the present part if the page is too long without the optional parts. Each call adds a shorter one.
+  void shorter(std::string text) { parts_.back().shorter.push_back(std::move(text)); }
   /// `brief`, if the console is brief and there is one.
   std::string wording(const std::string& text, const std::string& brief) const { return console_.is_brief && !brief.empty() ? brief : text; }
+  /// An empty page of the same width, for shorter().
+  TextPage draft() const { return {console_, width_}; }
+  const std::string& text() const { return text_; }
   std::string take();
 
  private:
@@ -46,6 +52,7 @@ class TextPage {
   struct Part {
     std::size_t begin;
     Shown shown;
+    std::vector<std::string> shorter{};
   };
   std::vector<Part> parts_ = {{0, Shown::always}};
 };

@@ -61,7 +61,11 @@ Topology make_topology(const Scenario& scenario, Hosts& hosts) {
     if (!scenario.is_node(store)) add(store.name, store.site);
   for (const FurtherServers& servers : further_servers(scenario))
     for (const std::string& name : servers.names) add(name, servers.site);
-  for (const ClientSpec& client : scenario.clients) add(client.name, client.site);
+  for (const ClientSpec& client : scenario.clients) {
+    const std::string& host = client.process.empty() ? client.name : client.process;
+    if (!hosts.contains(host)) add(host, client.site);
+    if (!client.process.empty()) hosts[client.name] = hosts.at(host);
+  }
   for (const std::string& name : network.switches) hosts[name] = topology.add_switch();
 
   for (const LinkSpec& link : network.links) {
@@ -102,6 +106,10 @@ struct BuiltWorld::Parts {
   void bind_draws(std::vector<BoundStep>& bound, const ClientSpec& client, Stream* shared);
   const LockPlace& place_of(const ClientSpec& client);
   void add_clients();
+  /// With the other tasks of their processes.
+  std::vector<ProcessId> hosts_named(const std::vector<std::string>& names);
+  /// False for each that an earlier one shares its process with.
+  std::vector<bool> firsts_of_processes(const Fault& fault);
   void add_faults();
   std::vector<BoundStep> bind(const std::vector<Step>& steps, int& lines);
   void collect_locks(const std::vector<Step>& steps, std::vector<std::string>& names, std::set<std::string>& seen);
@@ -317,6 +325,7 @@ void BuiltWorld::Parts::add_clients() {
   steps.reserve(scenario.clients.size());
   programs.reserve(scenario.clients.size());
   Stream ahead = scenario.jobs ? world.choices().stream("jobs/clocks") : Stream();
+  std::map<std::string, std::pair<SharedProcess, ClockStart>> shared;
   for (const ClientSpec& spec : scenario.clients) {
     const ArrivalsSpec* const arrivals = arrivals_of(scenario, programs.size());
     const bool is_pooled = arrivals != nullptr && arrivals->is_endless;
@@ -325,7 +334,13 @@ void BuiltWorld::Parts::add_clients() {
     ClockStart clocks = clock_start(spec.clock);
     if (scenario.jobs && programs.size() >= scenario.jobs->first_worker)
       clocks.wall_offset += ahead.duration(scenario.jobs->clocks_ahead);
+    if (!spec.process.empty()) {
+      const SharedProcess process{spec.process, {}, spec.owner_id == OwnerId::process};
+      clocks = shared.try_emplace(spec.process, process, clocks).first->second.second;  // those of its first task
+    }
     ClientProcess& client = world.add_client(spec.name, hosts.at(spec.name), clocks);
+    if (!spec.process.empty()) shared.at(spec.process).first.tasks.push_back(client.id());
+    if (spec.owner_id == OwnerId::process) client.use_owner_id_of_process();
     processes[spec.name] = client.id();
     if (auto router = installation->router(spec.name)) client.set_router(std::move(router));
     int lines = 0;
@@ -344,9 +359,11 @@ void BuiltWorld::Parts::add_clients() {
     programs.push_back(std::make_unique<ClientProgram>(world, *algorithm, lock, place_of(spec), spec, steps.back()));
     if (is_pooled) programs.back()->serves(*arrival_queues.back());
     client.set_program([program = programs.back().get()](Client& view) { return program->run(view); });
+    client.set_on_cancel([program = programs.back().get()](Client& view) { program->cancel(view); });
     if (spec.on_shutdown == OnNews::act)
       client.set_farewell([program = programs.back().get()](Client& view) { return program->take_leave(view); });
   }
+  for (auto& [name, process] : shared) world.share_process(std::move(process.first));
   if (scenario.jobs) {
     queue = std::make_unique<JobQueue>(world, *scenario.jobs, std::move(jobs));
     const NodeId store = scenario.stores.empty() ? NodeId() : NodeId(processes.at(scenario.stores.front().name).value);
@@ -364,6 +381,22 @@ void BuiltWorld::Parts::add_clients() {
   }
 }
 
+std::vector<ProcessId> BuiltWorld::Parts::hosts_named(const std::vector<std::string>& names) {
+  std::vector<ProcessId> named;
+  named.reserve(names.size());
+  for (const std::string& name : names) named.push_back(processes.at(name));
+  return world.trace().with_all_tasks(std::move(named));
+}
+
+std::vector<bool> BuiltWorld::Parts::firsts_of_processes(const Fault& fault) {
+  std::vector<bool> is_first(fault.processes.size(), true);
+  if (fault.kind == FaultKind::cancel || world.trace().shared_processes().empty()) return is_first;
+  std::set<ProcessId> seen;
+  for (std::size_t i = 0; i < is_first.size(); ++i)
+    is_first[i] = seen.insert(world.trace().first_task_of(fault.processes[i])).second;
+  return is_first;
+}
+
 std::vector<std::pair<ProcessId, ProcessId>> BuiltWorld::Parts::directions(const FaultSpec& spec) {
   if (spec.groups.empty() || spec.aim != FaultAim::none) return {};
   const std::vector<std::string>& left = spec.groups.front();
@@ -377,10 +410,10 @@ std::vector<std::pair<ProcessId, ProcessId>> BuiltWorld::Parts::directions(const
       if (inside.count(name) == 0) right.push_back(name);
   }
   std::vector<std::pair<ProcessId, ProcessId>> found;
-  for (const std::string& a : left)
-    for (const std::string& b : right) {
-      if (a == b) continue;
-      const ProcessId from = processes.at(a), to = processes.at(b);
+  const std::vector<ProcessId> ends = hosts_named(right);
+  for (const ProcessId from : hosts_named(left))
+    for (const ProcessId to : ends) {
+      if (world.trace().first_task_of(from) == world.trace().first_task_of(to)) continue;
       found.emplace_back(from, to);
       if (!spec.one_way) found.emplace_back(to, from);
     }
@@ -411,9 +444,14 @@ Fault BuiltWorld::Parts::resolve(const FaultSpec& spec) {
               .halts_wall_clock = spec.halts_wall_clock};
   if (spec.aim != FaultAim::none && !spec.groups.empty()) {
     for (const std::string& name : spec.groups.front()) fault.processes.push_back(processes.at(name));
-    for (const std::string& name : spec.groups.back()) fault.peers.push_back(processes.at(name));
+    fault.peers = hosts_named(spec.groups.back());
   }
   for (const std::string& name : spec.processes) fault.processes.push_back(processes.at(name));
+  if (spec.every && spec.aim == FaultAim::none) {  // it picks a process, however many of its tasks are listed
+    const std::vector<bool> is_first = firsts_of_processes(fault);
+    for (std::size_t i = is_first.size(); i-- > 0;)
+      if (!is_first[i]) fault.processes.erase(fault.processes.begin() + static_cast<std::ptrdiff_t>(i));
+  }
   if (const OwnFault* own = own_fault(spec.kind))
     fault.own = own->make(spec.own, spec.lock.empty() ? Resource() : resource(spec.lock));
   if (spec.kind == FaultKind::slew_clock) {
@@ -440,10 +478,12 @@ void BuiltWorld::Parts::add_faults() {
       continue;
     }
     // Each process has a rate of its own, and its own luck.
+    const std::vector<bool> is_first = firsts_of_processes(fault);
     for (std::size_t i = 0; i < spec.processes.size(); ++i) {
       Fault& one = faults.emplace_back(fault);
       one.processes = {fault.processes[i]};
       one.name += "/" + spec.processes[i];
+      if (!is_first[i]) one.every.reset();  // so it never begins
     }
   }
   if (std::any_of(faults.begin(), faults.end(),

@@ -41,23 +41,28 @@ ClientProgram::ClientProgram(World& world, const Algorithm& algorithm, const Loc
       watches_(watches_for_loss(spec, algorithm)) {}
 
 Task<void> ClientProgram::run(Client& client) {
-  Memory memory(*this);  // lives in this frame, so a crash takes it along, with all that runs in the background
-  if (arrivals_ != nullptr) {
-    co_await await_arrival(client);  // so that a client that is never needed opens no session
-  } else if (world_->simulator().now() == TrueTime()) {
-    const Duration starts = begins_ ? *begins_ : starts_.duration(spec_->starts);
-    if (spec_->starts_by == StartsBy::wall_clock)
-      co_await wait_for_wall_clock(client, starts);
-    else
-      co_await client.sleep_for(starts);
+  for (;;) {
+    Memory memory(*this);  // lives in this frame, so a crash takes it along, with all that runs in the background
+    if (arrivals_ != nullptr) {
+      co_await await_arrival(client);  // so that a client that is never needed opens no session
+    } else if (world_->simulator().now() == TrueTime()) {
+      const Duration starts = begins_ ? *begins_ : starts_.duration(spec_->starts);
+      if (spec_->starts_by == StartsBy::wall_clock)
+        co_await wait_for_wall_clock(client, starts);
+      else
+        co_await client.sleep_for(starts);
+    }
+    memory.client = &client;
+    memory.lock = algorithm_->factory ? algorithm_->factory(*options_, *place_) : algorithm_->make(*options_, *place_);
+    memory.lock->begin(client, *this);
+    memory.declaration = memory.lock->declaration();
+    if (memory.declaration != nullptr) world_->trace().set_terms(memory.declaration->terms);
+    memory.is_idle = jobs_ != nullptr;
+    memory.doing = do_all(client);
+    co_await std::move(memory.doing);
+    // A cancellation ends one job or arrival. The next one gets a new lock object, since the old one was left in mid-call.
+    if (!memory.was_cancelled || (jobs_ == nullptr && arrivals_ == nullptr)) co_return;
   }
-  memory.client = &client;
-  memory.lock = algorithm_->factory ? algorithm_->factory(*options_, *place_) : algorithm_->make(*options_, *place_);
-  memory.lock->begin(client, *this);
-  memory.declaration = memory.lock->declaration();
-  if (memory.declaration != nullptr) world_->trace().set_terms(memory.declaration->terms);
-  memory.doing = do_all(client);
-  co_await std::move(memory.doing);
 }
 
 Task<void> ClientProgram::do_all(Client& client) {
@@ -110,7 +115,11 @@ Task<ClientProgram::Flow> ClientProgram::run_steps(Client& client, const std::ve
     switch (step.kind) {
       case StepKind::acquire: {
         const Flow flow = co_await acquire(client, bound);
-        if (flow != Flow::next) co_return flow;
+        if (flow != Flow::next) {  // of several locks it gets all or none
+          for (std::size_t at = i; at > 0 && steps[at].step->joins_previous; --at) co_await release(client, steps[at - 1]);
+          if (flow != Flow::next_refused) co_return flow;
+          while (i + 1 < steps.size() && steps[i + 1].step->joins_previous) ++i;
+        }
         if (Held& mine = *held(bound.resource); !mine.granted) mine.enters_unlocked = has_release(rest, bound.resource);
         break;
       }
@@ -199,11 +208,13 @@ Task<ClientProgram::Flow> ClientProgram::acquire(Client& client, const BoundStep
   client.serve(mine.acquisition);
   if (algorithm_->terms_are_declared) client.want_shared(bound.step->shared);
   record(client, FactKind::acquire_started, mine, backs_off(bound) ? Outcome::no : Outcome::none);
+  mine.call = LockCallKind::acquire;
   AcquireResult result = Outcome::no;
   if (algorithm_->retries_itself)
     result = co_await memory_->lock->acquire(client, bound.resource);
   else
     result = co_await acquire_with_retries(client, *memory_->lock, bound.resource, *options_, bound.step->within);
+  mine.call = LockCallKind::none;
   if (!result.granted()) {
     record(client, FactKind::refused, mine);
     if (Held* still_held = innermost()) {
@@ -212,7 +223,7 @@ Task<ClientProgram::Flow> ClientProgram::acquire(Client& client, const BoundStep
     }
     const bool goes_on = bound.step->if_refused == IfRefused::go_on;
     if (!goes_on || outer != nullptr) memory_->drop(mine);
-    if (goes_on) co_return Flow::next;
+    if (goes_on) co_return Flow::next_refused;
     co_return bound.step->if_refused == IfRefused::stop ? Flow::stop : Flow::next_round;
   }
   mine.lease = result.lease;
@@ -247,15 +258,21 @@ Task<void> ClientProgram::give_back(Client& client, Held& mine) {
   mine.renewal.reset();
   mine.signal.reset();
   mine.granted = false;
+  // The id of its process is known without a grant.
+  if (!mine.lease.owner && spec_->owner_id == OwnerId::process) mine.lease.owner = client.owner_id();
   record(client, FactKind::release_started, mine);
+  mine.call = LockCallKind::release;
   const Outcome outcome = co_await memory_->lock->release(client, mine.lease);
+  mine.call = LockCallKind::none;
   record(client, FactKind::released, mine, outcome);
 }
 
 Task<void> ClientProgram::extend(Client& client, Resource lock) {
   Held* mine = held(lock);
   if (mine == nullptr || !mine->granted) co_return;
+  mine->call = LockCallKind::renewal;
   const AcquireResult longer = co_await memory_->lock->extend(client, mine->lease);
+  mine->call = LockCallKind::none;
   renewed(client, *mine, longer);
 }
 

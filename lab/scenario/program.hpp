@@ -3,7 +3,7 @@
 // The lock algorithm knows nothing of scenarios or traces. This is the application around it: it acquires,
 // works, reads, writes and releases as the scenario says, renews leases in the background, and does what "on_expiry" says
 // when a lease ends on the client's own clock, "on_refused_renewal" when it hears that a lease is over, and "on_shutdown"
-// when it is told to end.
+// when it is told to end. Its task can be cancelled at any wait: program_cancel.cpp.
 #pragma once
 
 #include <memory>
@@ -62,10 +62,13 @@ class ClientProgram final : private LeaseHolder {
   Task<void> run(Client& client);
   /// Instead of the rest: gives up what it was doing, and releases the locks that it has, the last one first.
   Task<void> take_leave(Client& client);
+  /// Ends the present wait and all that would follow it, and releases the locks that it holds.
+  /// Needs: the client runs, and this is not called from the program itself.
+  void cancel(Client& client);
 
  private:
-  /// How the steps of a body go on.
-  enum class Flow : std::uint8_t { next, next_round, stop };
+  /// How the steps of a body go on. Only acquire() gives `next_refused`.
+  enum class Flow : std::uint8_t { next, next_refused, next_round, stop };
 
   struct Held {
     Lease lease;
@@ -77,6 +80,7 @@ class ClientProgram final : private LeaseHolder {
     bool lost = false;         ///< with its session: a new one does not bring it back
     bool enters_unlocked = false;  ///< refused, and the program runs the steps up to the release nevertheless
     bool is_unlocked = false;      ///< it has begun to do so
+    LockCallKind call = LockCallKind::none;  ///< in which the task waits; a background renewal is not the task's
     std::uint32_t skipped_acquires = 0;  ///< nested ones since it was abandoned, whose releases are skipped too
     Resource last_refused{};       ///< another lock that was tried while this one was held
     Task<void> renewal;
@@ -111,6 +115,10 @@ class ClientProgram final : private LeaseHolder {
     Duration paused_before_timer{0};             // how long the process had been paused when that step began
     bool was_turned_away = false;  // by the store, since the present job began
     Duration queued_for{0};        // the present arrival, until its first acquire has recorded that
+    const Job* job = nullptr;      // that a worker is at
+    bool is_doing_job = false;     // from `job_begun` to `job_ended`
+    bool is_idle = false;          // a worker or a client of a pool that has nothing to do: there is no task to cancel
+    bool was_cancelled = false;
     Task<void> doing;       // owns every call of the lock but renewals; is destroyed first, since it uses the rest
   };
 
@@ -134,6 +142,8 @@ class ClientProgram final : private LeaseHolder {
 
   Task<void> do_all(Client& client);
   Task<void> release_all_and_end(Client& client);
+  Task<void> release_after_cancellation(Client& client);
+  void record_job(Client& client, FactKind kind, Outcome outcome = Outcome::none);
   Task<void> await_arrival(Client& client);
   Task<void> serve_arrivals(Client& client);
   Task<void> do_jobs(Client& client);
@@ -187,6 +197,7 @@ class ClientProgram final : private LeaseHolder {
   bool records_write_starts_ = false;
   const JobsSpec* jobs_ = nullptr;  // of a worker; others have steps
   JobQueue* queue_ = nullptr;
+  std::int64_t cancelled_job_ = 0;  // the number of the last one
   std::unique_ptr<JobSteps> job_steps_;
   Memory* memory_ = nullptr;
 };

@@ -10,7 +10,9 @@ void ClientProgram::serves(ArrivalQueue& arrivals) {
 }
 
 Task<void> ClientProgram::await_arrival(Client& client) {
+  memory_->is_idle = true;
   const TrueTime arrived = co_await ArrivalQueue::Next(*arrivals_, client.strand(), memory_->lock == nullptr);
+  memory_->is_idle = false;
   memory_->queued_for = world_->simulator().now() - arrived;
 }
 

@@ -51,22 +51,36 @@ Task<void> ClientProgram::do_jobs(Client& client) {
   for (;;) {
     Job& job = co_await queue_->next(client.strand());
     co_await do_job(client, job);
+    memory_->is_idle = true;
   }
 }
 
 Task<void> ClientProgram::do_planned_jobs(Client& client) {
   for (Job& job : queue_->jobs()) {
     const WallTime planned(Process::unix_epoch_of_start + job.due.since_zero());
-    if (client.wall_now() > planned) continue;  // it was busy at that time
+    if (client.wall_now() > planned || job.number <= cancelled_job_) continue;  // it was busy at that time
     // It sleeps as long as it takes by its wall clock, which may be set back meanwhile.
     for (Duration left; (left = planned - client.wall_now()) > Duration(0);) co_await client.sleep_for(left);
     if (jobs_->late_at_most && client.wall_now() - planned > *jobs_->late_at_most) continue;
     co_await do_job(client, job);
+    memory_->is_idle = true;
   }
+}
+
+void ClientProgram::record_job(Client& client, FactKind kind, Outcome outcome) {
+  memory_->is_doing_job = kind == FactKind::job_begun;
+  world_->recorder().record({.kind = kind,
+                             .outcome = outcome,
+                             .process = client.process().id(),
+                             .resource = memory_->job->lock,
+                             .acquisition = client.serving(),
+                             .value = memory_->job->number});
 }
 
 Task<void> ClientProgram::do_job(Client& client, Job& job) {
   job_steps_->begin(job);
+  memory_->job = &job;
+  memory_->is_idle = false;
   {
     const JobTry only_one(job);
     if (co_await acquire(client, job_steps_->acquire) != Flow::next) co_return;
@@ -75,20 +89,13 @@ Task<void> ClientProgram::do_job(Client& client, Job& job) {
   co_await client.strand().checkpoint();
   // Somebody may have done it between the look at the table and the grant.
   if (jobs_->every || !job.is_done) {
-    Fact fact{.kind = FactKind::job_begun,
-              .process = client.process().id(),
-              .resource = job.lock,
-              .acquisition = client.serving(),
-              .value = job.number};
-    world_->recorder().record(fact);
+    record_job(client, FactKind::job_begun);
     memory_->was_turned_away = false;
     memory_->reads.clear();  // of other jobs
     co_await run_steps(client, job_steps_->body);
     const bool is_done = !innermost()->abandoned && !memory_->was_turned_away;
     job.is_done = job.is_done || is_done;
-    fact.kind = FactKind::job_ended;
-    fact.outcome = is_done ? Outcome::yes : Outcome::no;
-    world_->recorder().record(fact);
+    record_job(client, FactKind::job_ended, is_done ? Outcome::yes : Outcome::no);
   }
   if (jobs_->lock_at_least_for) co_await client.sleep_for(*jobs_->lock_at_least_for - (client.monotonic_now() - granted));
   co_await run_steps(client, job_steps_->release);

@@ -78,23 +78,38 @@ void remove_experiment(Json& scenario) {
     scenario.erase(key);
 }
 
-AppliedVariant apply_variant(const Json& variant, Json& scenario, const LockCommand& command) {
-  AppliedVariant applied;
-  const Json before = scenario;
-  for (const auto& [pointer, value] : variant.items())
-    if (pointer.starts_with('/'))
-      if (std::optional<Problem> problem = make_change({pointer, value}, scenario, command))
-        applied.problems.push_back(std::move(*problem));
-  // What the variant itself asks for stays, so that the reader refuses it if it is foreign.
+std::vector<std::string> remove_inherited_settings(std::span<const Change> made, Json& scenario) {
+  const auto selects_lock = [](const Change& one) {
+    return covers(one.pointer, "/algorithm/name") || covers("/algorithm/lua", one.pointer) ||
+           covers(one.pointer, "/nodes/service");
+  };
+  // Otherwise a foreign setting is a mistake in the file.
+  if (std::none_of(made.begin(), made.end(), selects_lock)) return {};
   Json without = scenario;
-  for (const std::string& foreign : remove_foreign_settings(without)) {
-    bool is_inherited = before.contains(Json::json_pointer(foreign));
-    for (const auto& own : variant.items()) is_inherited &= !covers(own.key(), foreign) && !covers(foreign, own.key());
-    if (!is_inherited) continue;
-    make_change({foreign, nullptr}, scenario);
-    applied.removed.push_back(foreign);
-  }
+  std::vector<std::string> removed = remove_foreign_settings(without);
+  std::erase_if(removed, [made](const std::string& foreign) {
+    return std::any_of(made.begin(), made.end(), [&foreign](const Change& one) {
+      return covers(one.pointer, foreign) || covers(foreign, one.pointer);
+    });
+  });
+  for (const std::string& foreign : removed) make_change({foreign, nullptr}, scenario);
+  return removed;
+}
+
+AppliedChanges apply_changes(std::span<const Change> changes, Json& scenario, const LockCommand& command) {
+  AppliedChanges applied;
+  for (const Change& change : changes)
+    if (std::optional<Problem> problem = make_change(change, scenario, command))
+      applied.problems.push_back(std::move(*problem));
+  applied.removed = remove_inherited_settings(changes, scenario);
   return applied;
+}
+
+AppliedChanges apply_variant(const Json& variant, Json& scenario, const LockCommand& command) {
+  std::vector<Change> changes;
+  for (const auto& [pointer, value] : variant.items())
+    if (pointer.starts_with('/')) changes.push_back({pointer, value});
+  return apply_changes(changes, scenario, command);
 }
 
 std::optional<Problem> select_variant(const std::string& name, Json& file, const LockCommand& command) {

@@ -1,6 +1,8 @@
 // A variant of an experiment, made of the scenario's values by its overrides.
 #pragma once
 
+#include <span>
+
 #include "lab/scenario/variation.hpp"
 
 namespace lockstep {
@@ -23,12 +25,18 @@ std::vector<std::string> remove_foreign_settings(Json& scenario);
 /// Removes the experiment, and what the file says about its own single run.
 void remove_experiment(Json& scenario);
 
-struct AppliedVariant {
-  std::vector<std::string> removed;  ///< pointers of the scenario's settings that the variant's lock or service lacks
+/// After changes that select another lock or service: removes the scenario's settings that the new one lacks, and
+/// returns their pointers. What the changes themselves ask for stays, so that the reader refuses it if it is foreign.
+std::vector<std::string> remove_inherited_settings(std::span<const Change> made, Json& scenario);
+
+struct AppliedChanges {
+  std::vector<std::string> removed;  ///< by remove_inherited_settings()
   std::vector<Problem> problems;
 };
+/// Those of --with or of a variant, in their order, and then remove_inherited_settings().
+AppliedChanges apply_changes(std::span<const Change> changes, Json& scenario, const LockCommand& command = {});
 /// Needs: `variant` is an object. Its keys that are no pointers are ignored.
-AppliedVariant apply_variant(const Json& variant, Json& scenario, const LockCommand& command = {});
+AppliedChanges apply_variant(const Json& variant, Json& scenario, const LockCommand& command = {});
 
 /// Makes an ordinary scenario of a file with an experiment.
 std::optional<Problem> select_variant(const std::string& name, Json& file, const LockCommand& command = {});

@@ -60,6 +60,9 @@ class History::Reader {
       case FactKind::left_without_lock:
         history_.acquisitions_[number_of(fact, {fact.at, index})].left_without_lock = {fact.at, index};
         break;
+      case FactKind::cancelled:
+        if (fact.acquisition) first(history_.acquisitions_[number_of(fact, {fact.at, index})].cancelled, {fact.at, index});
+        break;
       case FactKind::extension_failed:
         if (fact.acquisition && fact.outcome == Outcome::no) read_about_lock(fact, index);
         break;

@@ -81,6 +81,7 @@ struct Acquisition {
   std::uint32_t last_lease = 0;  ///< when granted: index of the last of its intervals in History::leases()
   bool backs_off = false;        ///< a try, made while another lock is held, that does not wait
   Moment left_without_lock;      ///< the end of a critical section that its client ran although it was refused
+  Moment cancelled;              ///< the first cancellation that interrupted its acquire, a renewal or its release
 
   /// After the fact with this index has happened.
   Phase phase_after(std::size_t fact) const;

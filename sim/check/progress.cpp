@@ -82,12 +82,13 @@ std::vector<StuckLock> stuck_locks(const History& history, Duration bound) {
     if (gap != gaps.begin() && std::prev(gap)->lock == attempt.resource && std::prev(gap)->end > attempt.started.at) --gap;
     for (; gap != gaps.end() && gap->lock == attempt.resource && gap->begin < attempt.wait_ended.at; ++gap) {
       const TrueTime begin = std::max(attempt.started.at, gap->begin), end = std::min(attempt.wait_ended.at, gap->end);
-      // Who took a free lock soon, lost the race for it, or crashed soon, was not turned away.
+      // Who took a free lock soon, lost the race for it, or crashed or was cancelled soon, was not turned away.
       const bool took_it = (attempt.granted && attempt.granted.at == gap->end) ||
                            (attempt.wait_ended.at >= gap->taken && gap->end - attempt.started.at < 1s);
-      const bool crashed_waiting = attempt.crashed && attempt.crashed.at == attempt.wait_ended.at;
-      if ((took_it || crashed_waiting) && end - begin <= bound) continue;
-      if (crashed_waiting && bound == Duration(0)) continue;  // asked for any length, only those count who still want it
+      const bool was_ended = (attempt.crashed && attempt.crashed.at == attempt.wait_ended.at) ||
+                             attempt.cancelled < attempt.wait_ended;
+      if ((took_it || was_ended) && end - begin <= bound) continue;
+      if (was_ended && bound == Duration(0)) continue;  // asked for any length, only those count who still want it
       StuckLock& stuck = found[static_cast<std::size_t>(gap - gaps.begin())];
       if (stuck.clients.empty()) stuck.begin = begin;
       stuck.clients.push_back(attempt.client);
@@ -168,6 +169,8 @@ void check_starvation(const Trace& trace, const History& history, Duration bound
     std::string_view ending = "the run ended";
     if (wait.granted) {
       ending = "it was granted";
+    } else if (wait.cancelled < wait.wait_ended) {
+      ending = "it was cancelled";
     } else if (wait.refused) {
       ending = "it was refused";
     } else if (wait.crashed) {

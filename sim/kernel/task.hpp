@@ -11,6 +11,7 @@
 #pragma once
 
 #include <optional>
+#include <type_traits>
 #include <utility>
 
 #include "sim/kernel/assert.hpp"
@@ -67,7 +68,6 @@ class TaskPromise<void> : public TaskPromiseBase {
  public:
   Task<void> get_return_object();
   void return_void() {}
-  void take() {}
 };
 
 }  // namespace detail
@@ -101,6 +101,16 @@ class [[nodiscard]] Task {
     if (handle_) std::exchange(handle_, {}).destroy();
   }
 
+  /// Destroys the frame and starts `other` in its place: whoever awaits this task goes on when that one has ended.
+  /// Needs: not called from inside this task.
+  void replace_with(Task other)
+    requires std::is_void_v<T>
+  {
+    other.handle_.promise().continuation = handle_.promise().continuation;
+    *this = std::move(other);
+    start();
+  }
+
   auto operator co_await() && noexcept {
     struct Awaiter {
       Handle handle;
@@ -109,7 +119,9 @@ class [[nodiscard]] Task {
         handle.promise().continuation = parent;
         return handle;
       }
-      T await_resume() { return handle.promise().take(); }
+      T await_resume() {
+        if constexpr (!std::is_void_v<T>) return handle.promise().take();  // a Task<void> may have been replaced
+      }
     };
     return Awaiter{handle_};
   }

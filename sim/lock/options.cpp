@@ -22,8 +22,8 @@ constexpr Word owner_tokens[] = {{"per_attempt", "a new token for each attempt"}
 bool ends(const LockOptions& lock) { return lock.ttl != LockOptions::no_ttl; }
 
 constexpr Setting extension_rows[] = {
-    setting<&ExtensionOptions::every>("every", "renewal interval, on the client's monotonic clock; \"ttl/3\" is a third of the TTL")
-        .or_word("ttl/3", Duration(-1))  // the reader replaces it
+    setting<&ExtensionOptions::every>("every", "renewal interval, on the client's monotonic clock, or a share of the TTL, such as \"ttl/3\" or \"0.4*ttl\"")
+        .or_share_of_ttl()
         .required("the renewal interval"),
     setting<&ExtensionOptions::limit>("limit", "maximum number of renewals").from(0, 1'000'000'000).by_default("no limit"),
 };

@@ -37,8 +37,12 @@ class Client {
   /// A reading of whichever clock the algorithm was told to measure with.
   LocalTime now(ClockKind clock) const;
 
-  /// A random value that no other client and no other call has.
+  /// The value by which a lock knows its owner: unique_token(), or owner_id() if the scenario says that the owner is the process.
   OwnerToken new_owner_token();
+  /// A random value that no other client and no other call has.
+  OwnerToken unique_token();
+  /// That of this task, or of its process if the tasks share one. It changes only with a restart.
+  OwnerToken owner_id() const;
   /// A random length of time, such as a retry delay.
   Duration random_delay(const Distribution& distribution);
   /// 64 random bits.

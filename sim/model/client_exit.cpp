@@ -32,6 +32,7 @@ class Exit : public Waiter {
     Trace& trace = process.recorder().trace();
     const std::size_t before = trace.facts().size();
     process.crash();
+    for (ClientProcess* task = &process.next_task(); task != &process; task = &task->next_task()) task->crash();
     trace.rewrite([&, index = std::size_t{0}](Fact& fact) mutable {
       if (index++ >= before && fact.kind == FactKind::crashed && fact.process == process.id()) fact.extra = reason;
     });

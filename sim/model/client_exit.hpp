@@ -7,7 +7,8 @@
 
 namespace lockstep {
 
-/// The process ends within this instant, and stays down. The `extra` of its `crashed` fact is the reason's payload.
+/// The process ends within this instant, with all its tasks, and stays down. The `extra` of its `crashed` fact is the
+/// reason's payload.
 void crash_client(Client& client, std::string reason);
 
 }  // namespace lockstep

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/kernel/assert.hpp"
+#include "sim/kernel/random.hpp"
 
 namespace lockstep {
 
@@ -38,6 +39,15 @@ Task<void> ClientProcess::take_leave() {
   co_await strand().checkpoint();  // a stopped process hears of it when it goes on
   co_await farewell_(view_);
   exit_gracefully();
+}
+
+void ClientProcess::cancel() {
+  if (alive() && on_cancel_) strand().spawn(cancel_when_running());
+}
+
+Task<void> ClientProcess::cancel_when_running() {
+  co_await strand().checkpoint();
+  on_cancel_(view_);
 }
 
 ConnectionIndex ClientProcess::other_connection_to(NodeId node) {
@@ -232,7 +242,15 @@ LocalTime Client::now(ClockKind clock) const {
   return {clock, clock == ClockKind::wall ? wall_now().since_zero() : monotonic_now().since_zero()};
 }
 
-OwnerToken Client::new_owner_token() { return OwnerToken(process_->tokens_.bits() | 1); }
+OwnerToken Client::new_owner_token() { return process_->uses_owner_id_ ? owner_id() : unique_token(); }
+OwnerToken Client::unique_token() { return OwnerToken(process_->tokens_.bits() | 1); }
+
+OwnerToken Client::owner_id() const {
+  const SharedProcess* const shared = process_->recorder().trace().shared_process_of(process_->id());
+  const std::string_view owner = shared != nullptr && shared->shares_owner_id ? shared->name : name();
+  return OwnerToken(random::mix(random::hash(owner) + process_->life()) | 1);
+}
+
 Duration Client::random_delay(const Distribution& distribution) { return process_->delays_.duration(distribution); }
 std::uint64_t Client::random_bits() { return process_->tokens_.bits(); }
 
@@ -243,7 +261,7 @@ PayloadId Client::add_payload(std::shared_ptr<const Payload> payload) {
 }
 void Client::add_lua_mark(LuaMark mark) {
   mark.client = process_->id();
-  if (process_->recorder().on()) process_->recorder().trace().add_lua_mark(mark);
+  if (process_->recorder().on()) process_->recorder().record_lua_mark(mark);
 }
 void Client::note_position(CodePosition::Kind kind, int line) {
   process_->recorder().record_position(process_->id(), kind, line);

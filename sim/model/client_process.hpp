@@ -28,6 +28,13 @@ class ClientProcess : public Process, public Endpoint {
   /// What it does when it is told to end, before it does. Nothing: it ends at once.
   /// It runs beside the program, which may end first: see Strand::spawn.
   void set_farewell(Program farewell) { farewell_ = std::move(farewell); }
+  /// Called when its task is cancelled, or if it is paused then, as soon as it runs again.
+  void set_on_cancel(std::function<void(Client&)> on_cancel) { on_cancel_ = std::move(on_cancel); }
+  /// The tasks of a shared process form a ring. A client by itself is its own next task.
+  void set_next_task(ClientProcess& task) { next_task_ = &task; }
+  ClientProcess& next_task() const { return *next_task_; }
+  /// Client::new_owner_token() gives Client::owner_id() from now on.
+  void use_owner_id_of_process() { uses_owner_id_ = true; }
   /// Before it runs: who finds the node for each request to a place.
   void set_router(std::unique_ptr<Router> router) {
     routed_ = std::make_unique<RoutedRequests>(*this, std::move(router));
@@ -41,6 +48,7 @@ class ClientProcess : public Process, public Endpoint {
   }
 
   void shut_down() override;
+  void cancel() override;
   void receive(MessageHandle handle) override;
   void connection_failed(MessageHandle handle) override;
 
@@ -66,6 +74,7 @@ class ClientProcess : public Process, public Endpoint {
   void timed_out(NodeId node);
   Task<void> run_when_resumed();
   Task<void> take_leave();
+  Task<void> cancel_when_running();
   void hand_over(MessageHandle handle);
   [[gnu::cold, gnu::noinline]] void not_now(MessageHandle handle);
   [[gnu::noinline]] void ignore(MessageHandle handle);
@@ -81,6 +90,7 @@ class ClientProcess : public Process, public Endpoint {
   std::uint32_t first_node_ = 0, in_a_row_ = 0;
   ConnectionIndex first_connection_ = 0;
   bool started_ = false;
+  bool uses_owner_id_ = false;
   AcquisitionId serving_{};
   std::uint64_t requests_ = 0;
   Client view_;
@@ -92,6 +102,8 @@ class ClientProcess : public Process, public Endpoint {
   std::unique_ptr<std::vector<MessageHandle>> inbox_;  // replies that came while stopped; made with the first
   std::unique_ptr<RoutedRequests> routed_;             // only where keys live in places
   Program program_, farewell_;
+  std::function<void(Client&)> on_cancel_;
+  ClientProcess* next_task_ = this;
   bool leaving_ = false;  // told to end, and not yet gone
   MonotonicTime patient_until_ = MonotonicTime::max();
   bool wants_shared_ = false;

@@ -31,7 +31,8 @@ enum class FaultKind : std::uint8_t {
   slow_server,   ///< service times times `factor`
   power_loss,    ///< a crash that takes the machine's page cache along
   shutdown,      ///< SIGTERM: the process saves what it is configured to save, then ends
-  slow_command   ///< one command occupies the server for `lasts`; the others wait behind it
+  slow_command,  ///< one command occupies the server for `lasts`; the others wait behind it
+  cancel         ///< a client's task is cancelled where it waits; the only kind that spares the other tasks of its process
 };
 
 /// A role that a process has when the fault begins.

@@ -14,7 +14,7 @@ bool ends_process(FaultKind kind) {
          kind == FaultKind::restart;
 }
 
-bool is_instant(const Fault& fault) { return fault.own && fault.own->is_instant(); }
+bool is_instant(const Fault& fault) { return fault.kind == FaultKind::cancel || (fault.own && fault.own->is_instant()); }
 
 /// Kinds that act together while they overlap: each ends by itself, and the others stay.
 bool changes_a_rate(FaultKind kind) {
@@ -118,26 +118,30 @@ void FaultInjector::act(std::uint32_t handle) {
 
 void FaultInjector::aim_and_begin(Action action) {
   Armed& armed = faults_[action.fault];
-  if (armed.fault.aim == FaultAim::none) return begin(action);
+  if (armed.fault.aim == FaultAim::none) return begin(std::move(action));
   action.processes = targets_.of(armed.fault, servers_);
   if (action.processes.empty() && armed.fault.aim == FaultAim::holder) return without_holder_.push_back(std::move(action));
   if (action.processes.empty()) return schedule(10ms, std::move(action));  // not every change of a role has a fact
   action.processes = {action.processes[armed.picks.below(action.processes.size())]};
-  begin(action);
+  begin(std::move(action));
 }
 
-FaultInjector::Links FaultInjector::links_around(ProcessId target, const Fault& fault) {
+FaultInjector::Links FaultInjector::links_around(const std::vector<ProcessId>& targets, const Fault& fault) {
   Links links;
   for (const ProcessId peer : fault.peers) {
-    if (peer == target) continue;
-    links.emplace_back(target, peer);
-    if (!fault.one_way) links.emplace_back(peer, target);
+    if (std::find(targets.begin(), targets.end(), peer) != targets.end()) continue;
+    for (const ProcessId target : targets) {
+      links.emplace_back(target, peer);
+      if (!fault.one_way) links.emplace_back(peer, target);
+    }
   }
   return links;
 }
 
-void FaultInjector::begin(const Action& action) {
+void FaultInjector::begin(Action action) {
   Armed& armed = faults_[action.fault];
+  if (armed.fault.kind != FaultKind::cancel)
+    action.processes = network_->trace().with_all_tasks(std::move(action.processes));
   const bool happens = armed.fault.probability >= 1 || armed.chances.chance(armed.fault.probability);
   const Fault& fault = armed.fault;
   std::optional<Duration> lasts;
@@ -153,7 +157,7 @@ void FaultInjector::begin(const Action& action) {
     for (ProcessId process : action.processes)
       lives.push_back(begin_one(action.fault, process, lasts.value_or(Duration(0))));
     if (!fault.links.empty() && armed.links_in_force++ == 0) begin_links(fault, fault.links);
-    if (!fault.peers.empty()) begin_links(fault, links_around(action.processes.front(), fault));
+    if (!fault.peers.empty()) begin_links(fault, links_around(action.processes, fault));
     schedule_end(fault, action, lasts, lives);
   }
   // A random fault comes again, counted from the end of this one, or from now.
@@ -193,7 +197,7 @@ void FaultInjector::end(const Action& action) {
   const Fault& fault = faults_[action.fault].fault;
   for (std::size_t i = 0; i < action.processes.size(); ++i) end_one(action.fault, action.processes[i], action.lives[i]);
   if (!fault.links.empty() && --faults_[action.fault].links_in_force == 0) end_links(fault, fault.links);
-  if (!fault.peers.empty()) end_links(fault, links_around(action.processes.front(), fault));
+  if (!fault.peers.empty()) end_links(fault, links_around(action.processes, fault));
 }
 
 void FaultInjector::begin_links(const Fault& fault, const Links& links) {
@@ -243,6 +247,7 @@ std::uint32_t FaultInjector::begin_one(std::size_t index, ProcessId id, Duration
       if (process.alive()) return process.life() + 1;  // it still has something to do, and ends by itself
       break;
     case FaultKind::slow_command: servers_[id.value]->run_slow_command(lasts); break;
+    case FaultKind::cancel: process.cancel(); break;
     case FaultKind::step_clock: process.step_wall_clock(fault.by); break;
     default: apply_together(fault.kind, id);
   }

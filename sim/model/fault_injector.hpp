@@ -1,7 +1,7 @@
 // Makes faults happen: at a time, when the trace shows a fact, or at random.
 //
 // A fault triggered by a fact without delay takes effect inside the event that recorded the fact, before the
-// process concerned can do anything else; only crashes and restarts wait for the event to end. All its draws
+// process concerned can do anything else; only crashes, restarts and cancellations wait for the event to end. All its draws
 // come from streams named after the fault ("fault/stop alice/for"), so another fault changes nothing for this one.
 #pragma once
 
@@ -67,10 +67,10 @@ class FaultInjector : public Recorder::Watcher {
   void act(std::uint32_t handle);
   /// Gives it its target first, if it has an aim.
   void aim_and_begin(Action action);
-  void begin(const Action& action);
+  void begin(Action action);
   void end(const Action& action);
   using Links = std::vector<std::pair<ProcessId, ProcessId>>;
-  static Links links_around(ProcessId target, const Fault& fault);
+  static Links links_around(const std::vector<ProcessId>& targets, const Fault& fault);
   void begin_links(const Fault& fault, const Links& links);
   void end_links(const Fault& fault, const Links& links);
   /// Gives the life of the process that it concerns, or no_life when it had no effect.

@@ -7,6 +7,15 @@
 
 namespace lockstep {
 
+/// For the account of the run, so every trace has it.
+inline void note_decision(const Client& client, Resource lock, LockDecision decision) {
+  Recorder& recorder = client.process().recorder();
+  if (!recorder.on()) return;
+  decision.client = client.process().id();
+  decision.lock = lock;
+  recorder.record_decision(decision);
+}
+
 class LockNotes {
  public:
   LockNotes(const Client& client, Resource lock)

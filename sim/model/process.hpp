@@ -76,6 +76,8 @@ class Process {
   void crash(Ending how = Ending::kill);
   /// It is told to end (SIGTERM). Whoever has something to do first is still alive afterwards, and ends by itself.
   virtual void shut_down() { crash(Ending::shutdown); }
+  /// Its task is cancelled where it waits. Only a client has one. Not from inside one of its coroutines.
+  virtual void cancel() {}
   /// It has done what it had to after shut_down(), and is gone within this instant.
   void exit_gracefully();
   /// `data_kept`: its memory comes back as it was, or is gone; nothing: as far as its own disk has it.

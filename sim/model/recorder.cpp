@@ -21,6 +21,16 @@ void Recorder::record_detail(Detail detail) {
   trace_->add_detail(std::move(detail));
 }
 
+void Recorder::record_decision(LockDecision decision) {
+  decision.at = simulator_->now();
+  trace_->add_decision(decision);
+}
+
+void Recorder::record_lua_mark(LuaMark mark) {
+  mark.at = simulator_->now();
+  trace_->add_lua_mark(mark);
+}
+
 void Recorder::keep_position(ProcessId client, CodePosition::Kind kind, int line) {
   trace_->add_position({kind, line, client, simulator_->now(), trace_->facts().size()});
 }

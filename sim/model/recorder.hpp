@@ -44,10 +44,14 @@ class Recorder {
     if (on_) [[unlikely]] keep(fact, note);
   }
 
+  /// Of the present instant. Needs: on().
+  void record_decision(LockDecision decision);
+  void record_lua_mark(LuaMark mark);
+
   void switch_details_on() { wants_details_ = true; }
   bool wants_details() const { return wants_details_; }
   /// Of the present instant. A queue that has not changed is left out, and an entry without a client keeps the one it had.
-  /// Needs: wants_details().
+  /// Needs: on().
   void record_detail(Detail detail);
   void record_position(ProcessId client, CodePosition::Kind kind, int line) {
     if (wants_details_) [[unlikely]] keep_position(client, kind, line);

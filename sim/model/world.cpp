@@ -91,6 +91,13 @@ ClientProcess& World::add_client(const std::string& name, Topology::Host host, c
   return *clients_.back();
 }
 
+void World::share_process(SharedProcess shared) {
+  const auto client = [this](ProcessId task) -> ClientProcess& { return dynamic_cast<ClientProcess&>(process(task)); };
+  for (std::size_t i = 0; i < shared.tasks.size(); ++i)
+    client(shared.tasks[i]).set_next_task(client(shared.tasks[(i + 1) % shared.tasks.size()]));
+  trace_.declare_shared_process(std::move(shared));
+}
+
 void World::expect_clients(std::size_t count) {
   clients_.reserve(clients_.size() + count);
   processes_.reserve(processes_.size() + count);

@@ -40,6 +40,8 @@ class World : private ChoiceContext {
   NodeId add_server(const std::string& name, Role role, Topology::Host host, const ClockStart& clocks,
                     const ServiceTimes& times, const MakeService& make);
   ClientProcess& add_client(const std::string& name, Topology::Host host, const ClockStart& clocks);
+  /// From now on a fault of one of its tasks reaches them all. Needs: they are clients with the same host and clocks.
+  void share_process(SharedProcess shared);
 
   /// Makes room for so many further clients with one connection each, after all others: a large world then has no
   /// memory to spare.

@@ -102,6 +102,7 @@ struct Setting {
   std::int64_t special = 0;
   bool zero = false, negative = false;     ///< duration: may it be?
   bool whole_seconds = false;              ///< duration
+  bool may_be_share_of_ttl = false;        ///< duration: such as "ttl/3"
   bool is_rate = false;                    ///< duration: from one to the next, written as "1000/s"
   Duration shortest{0};                    ///< rate
   NameOf name_of = NameOf::anything;
@@ -157,6 +158,12 @@ struct Setting {
   constexpr Setting in_whole_seconds() const {
     Setting row = *this;
     row.whole_seconds = true;
+    return row;
+  }
+  /// Such a value is read as a negative duration, and replaced once the TTL is known.
+  constexpr Setting or_share_of_ttl() const {
+    Setting row = *this;
+    row.may_be_share_of_ttl = true;
     return row;
   }
   /// The time from one to the next, as how often: "1000/s". Not more often than once in `least_interval`, which `most_often`

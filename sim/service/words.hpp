@@ -77,7 +77,7 @@ struct FactWords {
   std::string_view name;  ///< as traces and scenarios write it
   Words phrase;           ///< after the name of its process, with all numbers: "votes for {peer} in epoch {value}"
 
-  /// As people tell it, in a whole sentence; nothing: too small for a story.
+  /// As people tell it, in a whole sentence without its full stop; nothing: too small for a story.
   Words sentence;
   bool is_turn = false;  ///< it can decide who has a lock
   bool is_once = false;  ///< between the same two processes it is told once
@@ -86,10 +86,6 @@ struct FactWords {
   Words label;  ///< beside the mark
 
   Hindrance hinders = Hindrance::none;
-  std::string_view hindrance;  ///< how: a sentence, of a replacement what follows the names
-
-  /// Whether it ends its peer's session for being idle: no heartbeat keeps such a session, so none can have failed.
-  bool (*ends_idle_session)(const Fact&) = nullptr;
 
   std::string_view metric;  ///< the number of a run that counts it; facts about the same value count once
   bool hinders_for_value = false;  ///< the hindrance lasts for its value, in milliseconds
@@ -102,21 +98,23 @@ struct ErrorWords {
   std::string_view name;  ///< as the service writes it, such as "READONLY"
 };
 
-/// How the stage tells what becomes of the record of a lock. {0} is the record: "the key", "alice's key".
+/// How a run's account tells what becomes of the record of a lock. {0} is the record: "the key", "alice's key".
 struct RecordWords {
   std::string_view name = "key";
   // What a request does.
   std::string_view creates = "creates {0}", overwrites = "overwrites {0}", deletes = "deletes {0}";
   std::string_view renews = "sets the TTL of {0} to {1}";
   std::string_view is_refused = "is refused, since {0} exists";
-  std::string_view hands_over = "{1} is first in the queue";
+  // Of a lock that belongs to a session: a release of its holder that fails, and another's acquire that succeeds.
+  std::string_view misses_session{}, shares_session{};
   // What happens without one.
   std::string_view expires = "{0} expires";
-  std::string_view holder_learns = "finds that the lease is over";
+  std::string_view holder_learns = "counts the lease as over";
   std::string_view was_deleted = "deleted";
+  OperationSet made_by{};  ///< a run with one of these requests has such records
 };
 
-/// A request that the stage calls by its purpose: "renewal".
+/// A request that the account calls by its purpose: "renewal".
 struct PurposeWords {
   Operation operation{};
   std::string_view name;
@@ -137,9 +135,12 @@ struct ServiceWords {
   std::string_view monitor;  ///< and one of its servers of Role::monitor
   ClockKind ttl_clock = ClockKind::wall;  ///< on which its servers count a TTL down
   RecordExpiry expiry = RecordExpiry::removed;
-  std::span<const RecordWords> records{};  ///< the one that StateReader::record_name() names, or else the first
+  std::span<const RecordWords> records{};  ///< the first, unless a run has another's `made_by`
   std::span<const PurposeWords> purposes{};
   OperationSet watches{};                 ///< their reply wakes a waiter
+  OperationSet lookups{};                 ///< they only read the record of a lock
+  OperationSet counters{};                ///< their reply is a number that they have drawn
+  OperationSet confirmations{};           ///< their reply says whether enough replicas have the record
   Operation revoke = no_operation;        ///< it deletes the keys of the lease that is its token
 };
 

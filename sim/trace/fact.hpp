@@ -81,6 +81,9 @@
 //                                              there any more, unknown no (or not enough) replies
 //   entered_without_lock client     -          resource, acquisition: was refused, and runs the critical section anyway
 //   left_without_lock    client     -          resource, acquisition: the end of that critical section
+//   cancelled            client     -          its task is cancelled where it waits. value: the LockCallKind that this
+//                                              interrupts; resource, acquisition: of that call. An interrupted acquire then
+//                                              ends with `refused`, and a release with `released`, outcome unknown
 //   -- jobs, as their workers see them --
 //   job_due              -          -          resource: its lock, value: the job's number, counted from 1
 //   job_begun            worker     -          resource, acquisition, value: as above; it has the lock, and does the job
@@ -179,6 +182,7 @@ enum class FactKind : std::uint8_t {
   entered_without_lock,
   left_without_lock,
   write_started,
+  cancelled,
 };
 /// Of all kinds, with those of services: for tables by kind.
 inline constexpr std::size_t fact_kinds_max = 256;
@@ -190,6 +194,9 @@ std::string_view general_name_of(FactKind kind);
 /// later, or never.
 enum class Outcome : std::uint8_t { none, yes, no, unknown };
 std::string_view name_of(Outcome outcome);
+
+/// `value` of a `cancelled` fact. none: the task worked, slept, waited for a store or was closing its session.
+enum class LockCallKind : std::uint8_t { none, acquire, renewal, release };
 
 /// Which of its two clocks a process means.
 enum class ClockKind : std::uint8_t { monotonic, wall };

@@ -2,8 +2,9 @@
 #pragma once
 
 #include <cstddef>
+#include <string_view>
 
-#include "sim/trace/ids.hpp"
+#include "sim/trace/fact.hpp"
 #include "sim/trace/payload.hpp"
 
 namespace lockstep {
@@ -24,7 +25,11 @@ struct LuaMark {
   Resource lock{};
   int line = 0;
   LuaCallers callers{};
+  Outcome returned = Outcome::none;  ///< by a function of the lock: yes a true value, no false or 0, unknown nil
+  Duration elapsed{0};               ///< since that was called, on the client's monotonic clock
+  std::string_view value{};          ///< for people: "false", "a table"
   ProcessId client{};
+  TrueTime at{};
   std::size_t fact = 0;  ///< the index of the next one
 };
 

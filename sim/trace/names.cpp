@@ -39,6 +39,7 @@ std::string_view general_name_of(FactKind kind) {
     case FactKind::entered_without_lock: return "entered_without_lock";
     case FactKind::left_without_lock: return "left_without_lock";
     case FactKind::write_started: return "write_started";
+    case FactKind::cancelled: return "cancelled";
     case FactKind::lease_abandoned: return "lease_abandoned";
     case FactKind::release_started: return "release_started";
     case FactKind::released: return "released";

@@ -14,6 +14,38 @@ Resource Trace::declare_resource(std::string name) {
   return Resource(static_cast<std::uint32_t>(resources_.size()));
 }
 
+void Trace::declare_shared_process(SharedProcess process) {
+  shared_processes_.push_back(std::move(process));
+  for (const ProcessId task : shared_processes_.back().tasks)
+    processes_.at(task.value - 1).shared_process = static_cast<std::uint32_t>(shared_processes_.size());
+}
+
+const SharedProcess* Trace::shared_process_of(ProcessId task) const {
+  const std::uint32_t number = task ? processes_.at(task.value - 1).shared_process : 0;
+  return number == 0 ? nullptr : &shared_processes_[number - 1];
+}
+
+ProcessId Trace::first_task_of(ProcessId task) const {
+  const SharedProcess* const shared = shared_process_of(task);
+  return shared == nullptr ? task : shared->tasks.front();
+}
+
+std::vector<ProcessId> Trace::with_all_tasks(std::vector<ProcessId> processes) const {
+  if (shared_processes_.empty()) return processes;
+  std::vector<ProcessId> all;
+  std::vector<bool> is_added(shared_processes_.size() + 1);
+  for (const ProcessId process : processes) {
+    const SharedProcess* const shared = shared_process_of(process);
+    const std::uint32_t number = processes_.at(process.value - 1).shared_process;
+    if (shared == nullptr)
+      all.push_back(process);
+    else if (!is_added[number])
+      all.insert(all.end(), shared->tasks.begin(), shared->tasks.end());
+    is_added[number] = true;
+  }
+  return all;
+}
+
 PayloadId Trace::add_payload(std::shared_ptr<const Payload> payload) {
   payloads_.push_back(std::move(payload));
   return static_cast<PayloadId>(payloads_.size());
@@ -25,6 +57,23 @@ Trace Trace::split() {
   so_far.facts_ = std::move(facts);
   forget_facts();
   return so_far;
+}
+
+Trace Trace::beginning(std::size_t facts, TrueTime end) const {
+  Trace part = *this;
+  part.facts_.resize(std::min(facts, facts_.size()));
+  if (!part.facts_.empty() && part.facts_.back().kind == FactKind::ended) part.facts_.pop_back();
+  const std::size_t count = part.facts_.size();
+  end = std::max(end, part.end());
+  const auto is_later = [&](const auto& one) { return one.fact > count || one.at > end; };
+  std::erase_if(part.notes_, [count](const auto& note) { return note.first >= count; });
+  std::erase_if(part.details_, [count](const Detail& detail) { return detail.fact >= count; });
+  std::erase_if(part.positions_, is_later);
+  std::erase_if(part.lua_marks_, is_later);
+  std::erase_if(part.decisions_, is_later);
+  part.defer_digest();
+  part.append({.at = end, .kind = FactKind::ended});
+  return part;
 }
 
 std::int64_t Trace::note_of(std::size_t fact) const {

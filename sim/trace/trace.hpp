@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "sim/trace/code_position.hpp"
+#include "sim/trace/lock_decision.hpp"
 #include "sim/trace/detail.hpp"
 #include "sim/trace/fact.hpp"
 #include "sim/trace/lua_mark.hpp"
@@ -28,6 +29,15 @@ inline constexpr std::size_t roles = 4;
 struct ProcessInfo {
   std::string name;
   Role role{};
+  std::uint32_t shared_process = 0;  ///< its place in Trace::shared_processes(), from 1; 0: it is a process by itself
+};
+
+/// An operating system's process whose tasks are clients. Each task has its own ProcessId, and its own fact of each fault
+/// of the process.
+struct SharedProcess {
+  std::string name;
+  std::vector<ProcessId> tasks;  ///< in order of declaration
+  bool shares_owner_id = false;  ///< they all give their locks the same owner value
 };
 
 /// A 64-bit hash over a sequence of facts: the same on every compiler and machine.
@@ -61,6 +71,8 @@ class Trace {
   /// Adds a process or a resource to the name tables; ids count from 1 in order of declaration.
   ProcessId declare_process(std::string name, Role role);
   Resource declare_resource(std::string name);
+  /// Needs: its tasks are declared, and are in no other. The digest does not cover it.
+  void declare_shared_process(SharedProcess process);
   /// Makes room for so many further processes.
   void expect_processes(std::size_t count) { processes_.reserve(processes_.size() + count); }
   /// Likewise for facts.
@@ -122,8 +134,10 @@ class Trace {
   }
   std::span<const LuaMark> lua_marks() const { return lua_marks_; }
   void add_lua_mark(const LuaMark& mark) { lua_marks_.emplace_back(mark).fact = facts_.size(); }
+  std::span<const LockDecision> decisions() const { return decisions_; }
+  void add_decision(const LockDecision& decision) { decisions_.emplace_back(decision).fact = facts_.size(); }
 
-  /// In order; only with RunOptions::records_details.
+  /// In order. Without RunOptions::records_details, there are only those of kept rows.
   std::span<const Detail> details() const { return details_; }
   void add_detail(Detail detail) { details_.push_back(std::move(detail)); }
   std::span<const CodePosition> positions() const { return positions_; }
@@ -134,9 +148,12 @@ class Trace {
     facts_.clear();
     notes_.clear();
     lua_marks_.clear();
+    decisions_.clear();
   }
   /// The trace so far. This one goes on as after forget_facts().
   Trace split();
+  /// As it was when it had so many facts, and then ended at `end` or with the last of them.
+  Trace beginning(std::size_t facts, TrueTime end) const;
   std::size_t payload_count() const { return payloads_.size(); }
 
   std::span<const Fact> facts() const { return facts_; }
@@ -152,9 +169,17 @@ class Trace {
   std::string_view name_of(ProcessId process) const;
   std::string_view name_of(Resource resource) const;
   Role role_of(ProcessId process) const { return processes_.at(process.value - 1).role; }
+  std::span<const SharedProcess> shared_processes() const { return shared_processes_; }
+  /// nullptr: it is a process by itself.
+  const SharedProcess* shared_process_of(ProcessId task) const;
+  /// The same for all tasks of one process: the first of them. Anybody else stands for itself.
+  ProcessId first_task_of(ProcessId task) const;
+  /// Whom a fault of these reaches: each task is replaced by all tasks of its process, once.
+  std::vector<ProcessId> with_all_tasks(std::vector<ProcessId> processes) const;
 
  private:
   std::vector<ProcessInfo> processes_;
+  std::vector<SharedProcess> shared_processes_;
   std::vector<std::string> resources_;
   std::vector<Fact> facts_;
   Digest digest_;
@@ -166,6 +191,7 @@ class Trace {
   std::vector<CodePosition> positions_;
   std::vector<Resource> rival_keys_;
   std::vector<LuaMark> lua_marks_;
+  std::vector<LockDecision> decisions_;
   std::vector<bool> by_clients_;
   Terms terms_;
   TraceProperties properties_;

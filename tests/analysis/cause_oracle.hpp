@@ -2,14 +2,16 @@
 // the trace's events and the scenario's faults, and runs the scenario again without each fault.
 #pragma once
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cmath>
 #include <functional>
 #include <map>
+#include <regex>
 #include <set>
 #include <sstream>
 
-#include "lab/analysis/index/wording.hpp"
 #include "lab/input/json_text.hpp"
 #include "lab/scenario/run.hpp"
 #include "sim/services/list/words.hpp"
@@ -25,17 +27,21 @@ class CauseOracle {
         trace_(run.trace),
         fault_begins_(run.fault_begins),
         violation_(violation),
-        end_(violation.at + violation.lasted) {}
+        end_(violation.at + violation.lasted) {
+    if (scenario.service != "etcd" && scenario.service != "zookeeper") return;
+    const Run detailed = lockstep::run(scenario, {.seed = run.seed, .records_details = true});
+    for (const Detail& detail : detailed.trace.details())
+      if (detail.kind == Detail::Kind::queue) queue_changes_.push_back(seconds(detail.at));
+  }
 
   /// The mechanism's necessary condition holds, and every number is that of the event which the sentence claims.
   Objections check_evidence(std::string_view mechanism, const std::string& sentence) const {
     Objections objections;
     if (!is_possible(mechanism)) objections.emplace_back("no evidence of the mechanism");
-    std::string rest = sentence.substr(0, sentence.find(violation_.text.substr(1, 30)));  // the check's own words
-    rest = rest.substr(0, rest.find(" (without the faults"));                             // which is about another run
+    std::string rest = sentence.substr(0, sentence.find(". Note: "));  // which is about other runs
     for (const Claim& claim : claims()) check_claim(claim, sentence, rest, objections);
-    const std::string setting = "(node_timeout is " + exports::short_length(scenario_.algorithm.node_timeout) + ")";
-    if (const std::size_t at = rest.find(setting); at != std::string::npos) rest.erase(at, setting.size());
+    // A reply, what a script returns and the name of a statement are its own text.
+    rest = std::regex_replace(rest, std::regex(R"((is answered|returns) [^;]*|'s SELECT 1)"), "");
     std::istringstream words(rest);
     for (std::string word; words >> word;)
       if (word.find_first_not_of("0123456789.,;") == std::string::npos && word.find_first_of("0123456789") == 0)
@@ -43,28 +49,41 @@ class CauseOracle {
     return objections;
   }
 
-  /// The steps are numbered in order of time, and each event is one of the trace or the end of its client's own lease.
-  /// This reads no text.
-  Objections check_steps(const Json& cause) const {
+  /// The steps are numbered in order of time, and each is an event or a decision in the trace, or a deadline: of a
+  /// lease, a key or a wait. This reads no text.
+  Objections check_events(const Json& cause) const {
     Objections objections;
     std::map<std::size_t, std::int64_t> times;
+    std::set<std::size_t> steps;
+    for (const Json& one : cause.at("events")) times.emplace(one["step"], one["at_ns"]);
     for (const char* part : {"events", "faults"})
       for (const Json& one : cause.at(part))
-        if (!one.at("step").is_null() && !times.emplace(one["step"], one.at("at_ns")).second)
-          objections.emplace_back("two steps have one number");
-    if (cause["events"].empty() || times.rbegin()->first != times.size() ||
-        !std::is_sorted(times.begin(), times.end(), [](auto& a, auto& b) { return a.second < b.second; }))
+        if (!one.at("step").is_null()) steps.insert(one["step"].get<std::size_t>());
+    // A fault that begins within a like one only lengthens that one's step.
+    const auto follows_earlier_steps = [&times](const Json& fault) {
+      if (fault.at("step").is_null() || !fault.contains("at_ns")) return true;
+      const auto later = times.lower_bound(fault["step"]);
+      return later == times.begin() || std::prev(later)->second <= fault["at_ns"].get<std::int64_t>();
+    };
+    if (times.empty() || (cause["fault_test"] != "untested" && *steps.rbegin() != steps.size()) ||
+        !std::is_sorted(times.begin(), times.end(), [](auto& a, auto& b) { return a.second < b.second; }) ||
+        !std::all_of(cause["faults"].begin(), cause["faults"].end(), follows_earlier_steps))
       objections.emplace_back("the steps are not numbered in order of time");
     for (const Json& event : cause["events"]) {
       const TrueTime at(Duration(event["at_ns"].get<std::int64_t>()));
       const std::string kind = event["kind"], process = event["process"].is_null() ? "" : event["process"];
+      const auto is_there = [&](ProcessId one) { return process.empty() || (one && trace_.name_of(one) == process); };
       const auto is_it = [&](const Fact& fact) {
-        if ((fact.process ? trace_.name_of(fact.process) : "") != process) return false;
-        if (kind != "deadline") return fact.at == at && name_of(fact.kind) == kind;
-        return (fact.kind == K::granted || fact.kind == K::extended) && fact.value != never_ends &&
-               std::abs(time_of(fact, fact.clock, fact.value) - seconds(at)) < 1e-6;
+        return fact.at == at && name_of(fact.kind) == kind &&
+               (is_there(fact.process) || is_there(fact.peer) || at == violation_.at);
       };
-      if (std::none_of(trace_.facts().begin(), trace_.facts().end(), is_it))
+      const auto is_decided = [&](const auto& one) { return one.at == at && is_there(one.client); };
+      const Numbers ends = kind == "deadline" ? deadlines(named_in(process)) : Numbers();
+      if (kind == "deadline"
+              ? std::none_of(ends.begin(), ends.end(), [&](double end) { return std::abs(end - seconds(at)) < 1e-6; })
+          : kind == "decision" ? std::ranges::none_of(trace_.decisions(), is_decided) &&
+                                     std::ranges::none_of(trace_.lua_marks(), is_decided)
+                               : std::ranges::none_of(trace_.facts(), is_it))
         objections.push_back("no such event: " + event.dump());
     }
     return objections;
@@ -102,7 +121,7 @@ class CauseOracle {
   using Numbers = std::vector<double>;  // in seconds, unless they are counts
   using Source = std::function<Numbers(const Who&)>;
   /// Words with a # for each number and a * for any word, and the values that the trace has for it at the processes of
-  /// the clause.
+  /// the step.
   struct Claim {
     std::string_view words;
     std::vector<Source> sources;
@@ -159,9 +178,9 @@ class CauseOracle {
 
   // -- numbers --
 
-  static std::string clause_at(const std::string& sentence, std::size_t at) {
-    const std::size_t begin = sentence.rfind(';', at) + 1;
-    return sentence.substr(begin, sentence.find(';', at) - begin);
+  static std::string step_at(const std::string& sentence, std::size_t at) {
+    const std::size_t begin = sentence.rfind(") at ", at) + 1;
+    return sentence.substr(begin, sentence.find("; (", at) - begin);
   }
 
   Who named_in(std::string text) const {
@@ -184,8 +203,7 @@ class CauseOracle {
         return c == '#' ? read_number(rest, at, numbers) : at < rest.size() && rest[at++] == c;
       });
       if (!matches) continue;
-      const std::string clause = clause_at(sentence, begin);
-      const Who who = named_in(clause.find(" its ") == std::string::npos ? clause : sentence);
+      const Who who = named_in(step_at(sentence, begin));
       for (std::size_t i = 0; i < numbers.size(); ++i) {
         const Numbers known = claim.sources.at(i)(who);
         if (std::none_of(known.begin(), known.end(),
@@ -196,7 +214,7 @@ class CauseOracle {
     }
   }
 
-  /// A time has three or more decimals, and a length three significant digits.
+  /// A time has three decimals, and a length three significant digits.
   static bool read_number(const std::string& text, std::size_t& at, std::vector<std::pair<double, double>>& numbers) {
     const std::string digits = text.substr(at, text.find_first_not_of("0123456789.", at) - at);
     if (digits.empty() || digits.front() == '.' || (at > 0 && text[at - 1] != ' ')) return false;
@@ -207,7 +225,7 @@ class CauseOracle {
       if (text.compare(at, after - at, unit) != 0 || (after < text.size() && std::isalpha(text[after]) != 0)) continue;
       at = after;
       value *= scale;
-      error = digits.find('.') != std::string::npos && digits.size() - digits.find('.') > 3 ? 1.1e-6 : value / 100;
+      error = digits.find('.') != std::string::npos && digits.size() - digits.find('.') > 3 ? 5.01e-4 : value / 100;
       break;
     }
     numbers.emplace_back(value, error);
@@ -254,6 +272,7 @@ class CauseOracle {
   /// When a lease ended by its holder's clock or was reported lost, or a key expired or was removed.
   Numbers expiries(const Who& who) const {
     Numbers found = times({K::key_expired, K::key_deleted, K::key_set, K::extension_failed})({});
+    found.insert(found.end(), queue_changes_.begin(), queue_changes_.end());
     for (const Fact& fact : trace_.facts()) {
       if ((fact.kind == K::granted || fact.kind == K::extended) && who.contains(fact.process) &&
           fact.value != never_ends)
@@ -266,222 +285,210 @@ class CauseOracle {
     return found;
   }
 
-  /// The steps of these clocks, what they drifted between two events, and their offsets at each event.
-  Numbers clock_errors(const Who& who, bool steps_only) const {
-    Numbers found;
-    std::map<std::pair<ProcessId, K>, Fact> lines;
-    const Numbers ends = steps_only ? Numbers() : expiries(who);
-    for (const Fact& line : trace_.facts()) {
-      if ((line.kind != K::wall_clock_set && line.kind != K::monotonic_clock_set) || !who.contains(line.process))
-        continue;
-      Fact& last = lines.try_emplace({line.process, line.kind}, line).first->second;
-      const double drift = seconds(line.at - last.at) * static_cast<double>(last.extra) / 1e9;
-      found.push_back(std::abs(seconds(Duration(line.value - last.value) - (line.at - last.at)) - drift));
-      last = line;
-      if (steps_only) continue;
-      Numbers instants = times(
-          {K::key_set, K::key_retimed, K::granted, K::acquire_started, K::message_sent, K::released, K::ended})({});
-      instants.insert(instants.end(), ends.begin(), ends.end());
-      instants.push_back(seconds(violation_.at) + seconds(violation_.lasted) / 2);
-      const double offset = seconds(Duration(line.value - first_wall_reading()) - line.at.since_zero());
-      for (const double asked : times({K::acquire_started})(who))
-        found.push_back(std::abs((seconds(violation_.at) - asked) * static_cast<double>(line.extra) / 1e9));
-      for (const double at : instants)
-        for (const double since : {seconds(line.at), last_write_before(at)})
-          for (const double base : {0.0, offset})
-            if (at >= since) found.push_back(std::abs(base + (at - since) * static_cast<double>(line.extra) / 1e9));
-    }
-    return found;
+  /// Those of expiries() that no event marks, and the moment at which a wait exceeds its bound.
+  Numbers deadlines(const Who& who) const {
+    Numbers all = expiries(who);
+    for (const Fact& fact : trace_.facts())
+      if ((fact.kind == K::key_set || fact.kind == K::key_retimed) &&
+          fact.value != no_deadline)  // a row has no last millisecond
+        all.insert(all.end(),
+                   {time_of(fact, ClockKind::wall, fact.value), seconds(Duration(fact.value - first_wall_reading()))});
+    all.insert(all.end(), {seconds(violation_.at), seconds(violation_.at + scenario_.bounds.stuck_lock),
+                           seconds(violation_.at + scenario_.bounds.starvation)});
+    if (violation_.check == Check::never_ran) all.insert(all.end(), {seconds(end_), seconds(trace_.end())});
+    return all;
   }
+
   std::int64_t first_wall_reading() const {
     return std::find_if(trace_.facts().begin(), trace_.facts().end(),
                         [](const Fact& fact) { return fact.kind == K::wall_clock_set; })
         ->value;
   }
-  double last_write_before(double at) const {
-    if (writes_.empty()) writes_ = times({K::started, K::key_set, K::key_retimed})({});
-    const auto next = std::lower_bound(writes_.begin(), writes_.end(), at - 0.01);
-    return next == writes_.begin() ? 0 : *std::prev(next);
+
+  /// For each event of these processes, from their clocks: what is left of its lease or of its key's old and new TTL,
+  /// by how much the clock is set, and how far it is off then.
+  Numbers lengths_by_clocks(const Who& who, const std::vector<K>& kinds) const {
+    std::map<std::pair<ProcessId, bool>, Fact> clocks;  // by whether it is the wall clock
+    std::map<std::pair<ProcessId, Resource>, std::int64_t> deadlines;
+    Numbers found;
+    const std::int64_t start = first_wall_reading();
+    for (const Fact& fact : trace_.facts()) {
+      const bool is_key = fact.kind == K::key_set || fact.kind == K::key_retimed;
+      const bool is_line = fact.kind == K::wall_clock_set || fact.kind == K::monotonic_clock_set;
+      const std::pair clock(fact.process,
+                            is_key || (is_line ? fact.kind == K::wall_clock_set : fact.clock == ClockKind::wall));
+      const auto add = [&](std::int64_t reading) {
+        const Fact& line = clocks.try_emplace(clock, fact).first->second;
+        found.push_back(std::abs(seconds(Duration(reading - line.value)) -
+                                 seconds(fact.at - line.at) * (1 + static_cast<double>(line.extra) / 1e9)));
+        if (is_line || (is_key && trace_.expires_by_clients(fact.resource)))
+          found.push_back(std::abs(seconds(Duration(reading - start)) - seconds(fact.at)));
+      };
+      if (std::count(kinds.begin(), kinds.end(), fact.kind) > 0 &&
+          (who.contains(fact.process) || who.contains(fact.peer))) {
+        add(fact.value);
+        if (const auto old = deadlines.find({fact.process, fact.resource}); is_key && old != deadlines.end())
+          add(old->second);
+      }
+      if (is_key) deadlines[{fact.process, fact.resource}] = fact.value;
+      if (is_line) clocks.insert_or_assign(clock, fact);
+    }
+    return found;
+  }
+
+  /// From the sending of a request of these clients to each later event of it or its reply, and to each change for
+  /// them.
+  Numbers lengths_of_requests(const Who& who) const {
+    std::map<MessageId, TrueTime> sent;
+    Numbers found;
+    for (const Fact& fact : trace_.facts()) {
+      if (fact.kind == K::message_sent && is(Role::client, fact.process) && who.contains(fact.process))
+        sent.emplace(fact.message, fact.at);
+      if (const auto request = sent.find(fact.message); request != sent.end())
+        found.push_back(seconds(fact.at - request->second));
+      if ((fact.kind == K::key_set || fact.kind == K::key_retimed || fact.kind == K::key_deleted) &&
+          who.contains(fact.peer))
+        for (auto one = sent.rbegin(); one != sent.rend() && std::distance(sent.rbegin(), one) < 20; ++one)
+          found.push_back(seconds(fact.at - one->second));
+    }
+    return found;
   }
 
   std::vector<Claim> claims() const {
-    const Source expiry = [this](const Who& who) { return expiries(who); };
-    const Source step = [this](const Who& who) { return clock_errors(who, true); };
-    const Source clock = [this](const Who& who) { return clock_errors(who, false); };
-    const Source token = [this](const Who& who) {
-      return collect(who, {K::granted}, [](const Fact& fact) { return static_cast<double>(fact.extra); });
+    const auto either = [](const Source& one, const Source& other) -> Source {
+      return [=](const Who& who) {
+        Numbers all = one(who);
+        for (const double more : other(who)) all.push_back(more);
+        return all;
+      };
     };
-    const Source nodes = [this](const Who&) {  // any number up to that of the nodes
-      Numbers counts{0};
-      for (const ProcessInfo& one : trace_.processes())
-        if (one.role == Role::node) counts.push_back(counts.back() + 1);
-      return counts;
+    const auto by_clocks = [this](const std::vector<K>& kinds) -> Source {
+      return [this, kinds](const Who& who) { return lengths_by_clocks(who, kinds); };
     };
-    const Source writes = [this](const Who& who) {
-      std::map<std::pair<ProcessId, ProcessId>, double> counts;
+    const auto field = [this](const std::vector<K>& kinds, auto Fact::*member) -> Source {
+      return [this, kinds, member](const Who& who) {
+        return collect(who, kinds, [member](const Fact& fact) { return std::abs(static_cast<double>(fact.*member)); });
+      };
+    };
+    const auto decided = [this](auto number) -> Source {
+      return [this, number](const Who& who) {
+        Numbers all;
+        for (const LockDecision& one : trace_.decisions())
+          if (who.contains(one.client)) all.push_back(static_cast<double>(number(one)));
+        return all;
+      };
+    };
+    const Source time = [this](const Who& who) {
+      Numbers all = deadlines(who);
       for (const Fact& fact : trace_.facts())
-        if (fact.kind == K::key_set && fact.resource == violation_.resource && fact.at >= violation_.at &&
-            fact.at <= end_ && who.contains(fact.process) && who.contains(fact.peer))
-          ++counts[{fact.process, fact.peer}];
-      Numbers found;
-      for (const auto& [pair, count] : counts)
-        found.insert(found.end(), {count, count - 1});  // the last may have succeeded
-      return found;
-    };
-    const Source wait = [this](const Who&) {  // an end of the wait, or of a part of it in which the lock was free
-      Numbers ends = violation_.check == Check::starvation
-                         ? times({K::granted, K::release_started, K::crashed, K::lease_abandoned, K::memory_lost})({})
-                         : Numbers();
-      if (violation_.check == Check::starvation)
-        for (const double at : expiries({})) ends.push_back(at);
-      ends.insert(ends.end(), {seconds(violation_.at), seconds(end_)});
-      return ends;
-    };
-    const auto or_wait = [wait](const Source& other) -> Source {
-      return [wait, other](const Who& who) {
-        Numbers all = wait(who);
-        for (const double one : other(who)) all.push_back(one);
-        return all;
-      };
-    };
-    // The trace does not show where a fault begins or ends within another.
-    const auto or_planned = [this](const Source& other, bool is_end) -> Source {
-      return [this, other, is_end](const Who& who) {
-        Numbers all = other(who);
-        for (std::size_t i = 0; i < fault_begins_.size(); ++i)
-          if (const auto& lasts = scenario_.faults[i].lasts; !is_end || lasts)
-            all.push_back(seconds(fault_begins_[i]) + (is_end ? seconds(lasts->base()) : 0));
-        return all;
-      };
-    };
-    const Source key_end = [this](const Who& who) {
-      Numbers all = times({K::key_evicted, K::key_lost, K::memory_lost, K::key_retimed, K::crashed, K::ended})(who);
-      for (const double one : expiries(who)) all.push_back(one);
+        if (!fact.process || who.empty() || who.contains(fact.process) || who.contains(fact.peer) ||
+            fact.at == TrueTime())
+          all.push_back(seconds(fact.at));
+      for (const TrueTime begin : fault_begins_) all.push_back(seconds(begin));
+      for (const LuaMark& mark : trace_.lua_marks()) all.push_back(seconds(mark.at));
       return all;
     };
-    const Source planned = or_planned(times({}), false), planned_end = or_planned(times({K::ended}), true);
+    const Source elapsed = [this](const Who& who) {
+      Numbers all;
+      for (const LuaMark& mark : trace_.lua_marks())
+        if (who.contains(mark.client)) all.push_back(seconds(mark.elapsed));
+      return all;
+    };
+    const Source line = [this](const Who&) {
+      Numbers all;
+      for (const LuaMark& mark : trace_.lua_marks()) all.push_back(mark.line);
+      for (const Fact& fact : trace_.facts())
+        if (fact.kind == K::message_sent && is(Role::client, fact.process) && words_of(fact.operation).has_payload &&
+            fact.value != 0)
+          all.push_back(trace_.payload(fact.value).lua_line);
+      return all;
+    };
     const Source setting_of_fault = [this](const Who&) {
       Numbers all;
       for (const FaultSpec& one : scenario_.faults)
-        all.insert(all.end(), {std::abs(one.ppm) / 1e4, one.lasts ? seconds(one.lasts->base()) : 0});
+        all.insert(all.end(), {std::abs(one.ppm) / 1e4, one.factor, one.lasts ? seconds(one.lasts->base()) : 0});
       return all;
     };
-    const Source sent = times({K::message_sent}), set = times({K::key_set}), crash = times({K::crashed}),
-                 grant = times({K::granted}), resumed = or_planned(times({K::resumed, K::crashed, K::ended}), true),
-                 left = times({K::release_started, K::lease_abandoned, K::crashed, K::ended}),
-                 reply =
-                     times({K::message_delivered, K::request_timed_out, K::connection_failed, K::crashed, K::ended}),
-                 cut = or_planned(times({K::link_cut, K::link_changed}), false),
-                 healed = or_planned(times({K::link_healed, K::link_changed, K::ended}), true),
-                 removed =
-                     times({K::key_deleted, K::key_set, K::key_evicted, K::key_lost, K::memory_lost, K::key_retimed});
-    return {
-        {"paused from # to #", {times({K::stopped}), resumed}},
-        {"at # and did not run until #", {times({K::stopped, K::suspended}), resumed}},
-        {"ran # % fast from # to #", {setting_of_fault, planned, planned_end}},
-        {"ran # % slow from # to #", {setting_of_fault, planned, planned_end}},
-        {"slow command of # at #", {setting_of_fault, planned}},
-        {"began to shut down at #", {planned}},
-        {"began at #", {planned}},
-        {"jumped # ahead at #", {step, times({K::wall_clock_set})}},
-        {"jumped back by # at #", {step, times({K::wall_clock_set})}},
-        {"stale write at #", {times({K::store_written})}},
-        {"write at # lost", {times({K::store_written})}},
-        {"stayed on * from # to #", {set, key_end}},
-        {"lasted from # to #",
-         {times({K::acquire_started, K::release_started, K::lease_abandoned}),
-          times({K::granted, K::refused, K::released, K::crashed, K::ended})}},
-        {"shared acquire at #", {times({K::acquire_started})}},
-        {"suspended from # to #", {times({K::suspended}), resumed}},
-        {"slowed down from # to #",
-         {or_planned(times({K::slowed, K::restarted}), false),
-          or_planned(times({K::slowed, K::crashed, K::ended}), true)}},
-        {"slow command from # to #",
-         {times({K::slow_command_began}), times({K::slow_command_ended, K::crashed, K::ended})}},
-        {"down from # to #", {crash, times({K::restarted})}},
-        {"down from # on", {crash}},
-        {"crashed at #", {crash}},
-        {"shut down at #", {[this](const Who& who) {
-           return collect(who, {K::crashed}, [](const Fact& fact) { return fact.value == 2 ? seconds(fact.at) : -1; });
-         }}},
-        {"restarted at #", {times({K::restarted})}},
-        {"partitioned from # to #", {cut, healed}},
-        {"stalled from # to #", {cut, healed}},
-        {") from # to #", {cut, healed}},
-        {"jumped # ahead", {step}},
-        {"jumped back by #", {step}},
-        {"gained #", {clock}},
-        {"and lost #", {clock}},
-        {"clock was #", {clock}},
-        {"its clock #", {clock}},
-        {"became master at #", {times({K::role_changed})}},
-        {"become master at #", {times({K::role_changed})}},
-        {"master since #", {times({K::role_changed})}},
-        {"returned # into", {between(times({K::key_set, K::acquire_started}), grant)}},
-        {"in flight for #", {between(sent, times({K::store_written}))}},
-        {"sent a write at #", {sent}},
-        {"sent a release at #", {times({K::release_started})}},
-        {"began its release at #, and was still in it at #",
-         {times({K::release_started}), or_wait([this](const Who& who) {
-            Numbers ends = expiries(who);
-            for (const double at : times({K::released})(who)) ends.push_back(at);
-            return ends;
-          })}},
-        {"release at #", {times({K::release_started})}},
-        {"finished at #", {left}},
-        {"left the critical section at #", {left}},
-        {"its work at #", {times({K::lease_abandoned})}},
-        {"held the lock from # to #", {grant, left}},
-        {"succeeded from # to #", {wait, wait}},
-        {"again from # to #", {wait, wait}},
-        {"# times from # to #", {writes, wait, wait}},
-        {"for the lock from # to #", {or_wait(sent), or_wait(sent)}},
-        {"trying since #", {times({K::acquire_started})}},
-        {"still waited at #", {[reply, removed, wait](const Who& who) {
-           Numbers all = wait(who);
-           for (const Numbers& more : {reply(who), removed({})}) all.insert(all.end(), more.begin(), more.end());
-           return all;
-         }}},
-        {"its request at #, sent another at #", {sent, sent}},
-        {"request at #", {sent}},
-        {"waited since #", {sent}},
-        {"at # got no reply", {sent}},
-        {"got the lock at #", {[set](const Who&) { return set({}); }}},
-        {"from # to #", {sent, or_wait(reply)}},
-        {"took effect at #", {set}},
-        {"wrote the lock at #", {set}},
-        {"took the lock at #", {set}},
-        {"step at #", {set}},
-        {"at #, but", {set}},
-        {"until #, after", {set}},
-        {"token #", {token}},
-        {"renewal limit of #",
-         {[this](const Who&) { return Numbers{static_cast<double>(scenario_.algorithm.extension.value().limit)}; }}},
-        {"renewal failed at #", {times({K::extension_failed})}},
-        {"resumed only at #", {times({K::resumed})}},
-        {"successful renewal at #", {times({K::extended})}},
-        {"acquired the lock at #", {grant}},
-        {"anyway at #", {grant}},
-        {"same job at #", {times({K::granted, K::job_begun})}},
-        {"due at #", {[this](const Who&) { return Numbers{seconds(violation_.at)}; }}},
-        {"read at #", {times({K::store_read})}},
-        {"arrived at #", {times({K::store_written})}},
-        {"at # without", {times({K::store_written})}},
-        {"at # and entered", {times({K::entered_without_lock})}},
-        {"at # while holding", {times({K::acquire_started})}},
-        {"expired at #", {expiry}},
-        {"reported lost at #", {times({K::extension_failed})}},
-        {"with # of # nodes", {nodes, nodes}},
-        {"and # others", {nodes}},
-        {"until #", {removed}},
-        {"from #", {set}},
-        {" by #", {key_end}},
-        {" at #", {[expiry, removed](const Who& who) {  // a key's end on a node that the clause names
-           Numbers all = removed(who);
-           for (const double one : expiry(who)) all.push_back(one);
-           return all;
-         }}},
+    const Source rate = [this](const Who& who) {
+      Numbers all;
+      for (const double ppb : collect(who, {K::wall_clock_set, K::monotonic_clock_set},
+                                      [](auto& fact) { return static_cast<double>(fact.extra); }))
+        for (const double unit : {1e7, 1e3}) all.push_back(std::stod(fmt::format("{:.3g}", std::abs(ppb) / unit)));
+      return all;
     };
+    const Source processes = [this](const Who&) {  // any number up to theirs
+      Numbers counts{0};
+      while (counts.size() <= trace_.processes().size()) counts.push_back(counts.back() + 1);
+      return counts;
+    };
+    const Source nodes = [this](const Who&) { return Numbers{static_cast<double>(scenario_.nodes.size())}; };
+    const Source bound = [this](const Who&) {
+      return Numbers{
+          seconds(violation_.check == Check::starvation ? scenario_.bounds.starvation : scenario_.bounds.stuck_lock)};
+    };
+    const Source token =
+        either(field({K::granted}, &Fact::extra), field({K::store_written, K::store_rejected}, &Fact::token));
+    const Source request = [this](const Who& who) { return lengths_of_requests(who); };
+    const Source ttl = by_clocks({K::key_set, K::key_retimed}), lease = by_clocks({K::granted, K::extended}),
+                 clock = by_clocks({K::wall_clock_set, K::monotonic_clock_set}), crash = times({K::crashed}),
+                 links = between(times({K::link_cut, K::link_changed}), times({K::link_healed, K::link_changed}));
+    const Source pause = between(times({K::stopped, K::suspended}), times({K::resumed, K::crashed}));
+    const Source votes = decided([](auto&one) { return one.votes; }),
+                 voters = decided([](auto&one) { return one.voters; });
+    const Source any_length = either(
+        either(pause, links), either(setting_of_fault, between(times({K::slowed, K::slow_command_began}),
+                                                               times({K::slowed, K::slow_command_ended, K::crashed}))));
+    return {{") at #,", {time}},
+            {"times until #", {time}},
+            {"was due at #", {time}},
+            {"pauses for #", {pause}},
+            {"pauses in the critical section for #", {pause}},
+            {"down for #", {between(crash, times({K::restarted}))}},
+            {"jumps #", {clock}},
+            {" is # ahead", {clock}},
+            {" is # behind", {clock}},
+            {"runs #", {rate}},
+            {"# times slower", {setting_of_fault}},
+            {"a TTL of #", {ttl}},
+            {"with # until it expires", {ttl}},
+            {"alive for #", {ttl}},
+            {"expire in #", {[this, ttl](const Who& who) {  // a row that is kept after its release
+               Numbers all = ttl(who);
+               for (const Detail& one : trace_.details())
+                 if (one.kind == Detail::Kind::kept_row)
+                   all.push_back(seconds(Duration(one.value - first_wall_reading()) - one.at.since_zero()));
+               return all;
+             }}},
+            {"from # to #", {ttl, ttl}},
+            {" to #", {ttl}},
+            {"a lease of #", {lease}},
+            {"expired # ago", {lease}},
+            {"renewed for #", {lease}},
+            {"token #", {token}},
+            {"reads #", {field({K::store_read}, &Fact::value)}},
+            {"writes #", {field({K::store_written}, &Fact::value)}},
+            {"the number #", {field({K::message_sent}, &Fact::value)}},
+            {"job #", {field({K::job_due, K::job_begun}, &Fact::value)}},
+            {"has # of # votes", {votes, voters}},
+            {"needs #", {decided([](auto& one) { return one.needed; })}},
+            {"# have passed", {decided([](auto& one) { return seconds(one.elapsed.value_or(0s)); })}},
+            {"sent # ago", {request}},
+            {"times out after #", {request}},
+            {"round trip takes #", {request}},
+            {", after #", {elapsed}},
+            {"line #", {line}},
+            {"all # nodes", {nodes}},
+            {"with # vote", {field({K::elected}, &Fact::extra)}},
+            {"and # others", {processes}},
+            {"has got it for #", {bound}},
+            {"for #, while others", {bound}},
+            {"for another #", {[this](const Who&) {  // a lock-delay
+               Numbers all;
+               for (const Fact& fact : trace_.facts())
+                 if (words_of(fact.kind).hinders_for_value) all.push_back(seconds(fact.value * 1ms));
+               return all;
+             }}},
+            {" for #", {any_length}}};
   }
 
   // -- mechanisms --
@@ -703,10 +710,10 @@ class CauseOracle {
 
   const Scenario& scenario_;
   const Trace& trace_;
+  Numbers queue_changes_;
   std::vector<TrueTime> fault_begins_;
   const Violation& violation_;
   TrueTime end_;
-  mutable Numbers writes_;  // the times of all writes of keys, filled on demand
 };
 
 }  // namespace lockstep::testing

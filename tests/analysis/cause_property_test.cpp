@@ -1,5 +1,5 @@
 // The causes of the counterexamples that the search finds for every lock satisfy an independent oracle.
-#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/cause/tested_cause.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/analysis/counterexamples.hpp"
 #include "tests/support/quick.hpp"
@@ -15,7 +15,7 @@ void check_evidence(const CauseOracle& oracle, std::string_view mechanism, const
 
 void check_faults(const CauseOracle& oracle, const Cause& cause) {
   std::set<std::size_t> named;
-  for (const Evidence& one : cause.evidence)
+  for (const CauseFault& one : cause.faults)
     if (one.occurrence) named.insert(one.occurrence->fault);
   CHECK(oracle.missing_faults(named).empty());
   CHECK(oracle.needless_faults(named).empty());
@@ -26,10 +26,11 @@ void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t
   std::set<Mechanism> mechanisms;
   const auto judge = [&](const std::string& lock, const Scenario& scenario) {
     const Run done = run(scenario);
-    for (const Failure& traced : failures_in(done)) {
+    for (const Failure& found : failures_in(done)) {
+      const Failure traced = with_cause(done, found);
       const CauseOracle oracle(scenario, done, done.violations[traced.violation]);
       const Cause tested = tested_cause_of(scenario, done, done.violations[traced.violation]);
-      const std::string sentence = describe(done.trace, tested);
+      const std::string sentence = describe(tested);
       CAPTURE(lock, traced.cause, sentence, to_json(scenario).dump());
       check_evidence(oracle, name_of(traced.mechanism), traced.cause);
       if (sentence != traced.cause) check_evidence(oracle, name_of(tested.mechanism), sentence);
@@ -57,7 +58,7 @@ TEST_CASE("the oracle rejects false causes") {
   const Run done = run(scenario);
   const Failure failure = failures_in(done).at(0);
   const CauseOracle oracle(scenario, done, done.violations[failure.violation]);
-  const std::string truth = "a was paused from 2.000 s to 22.000 s; its lease expired at 11.000 s";
+  const std::string truth = "(1) at 2.000 s, a pauses for 20 s; (2) at 11.000 s, a's lease expires";
   CHECK(oracle.check_evidence("paused_past_expiry", truth).empty());
   CHECK(oracle.missing_faults({0}).empty());
   CHECK(oracle.needless_faults({0}).empty());
@@ -67,9 +68,11 @@ TEST_CASE("the oracle rejects false causes") {
     CAPTURE(mechanism);
     CHECK_FALSE(oracle.check_evidence(mechanism, truth).empty());
   }
-  for (const char* sentence : {"a was paused from 2.000 s to 21.000 s", "b was paused from 2.000 s to 22.000 s",
-                               "a's lease expired at 12.000 s", "a kept working 90 s past its 10 s lease",
-                               "n1 crashed at 2.000 s", "a's clock jumped 5 s ahead", "a tried 7 times"}) {
+  for (const char* sentence :
+       {"(1) at 2.000 s, a pauses for 19 s", "(1) at 2.000 s, b pauses for 20 s", "(1) at 12.000 s, a's lease expires",
+        "(1) at 1.001 s, a's SET creates the key with a TTL of 9 s", "(1) at 1.002 s, a enters with a lease of 12 s",
+        "(1) at 2.000 s, n1 crashes, and is down for 2 s", "(1) at 2.000 s, a's clock jumps 5 s forward",
+        "a tried 7 times"}) {
     CAPTURE(sentence);
     CHECK_FALSE(oracle.check_evidence("paused_past_expiry", sentence).empty());
   }

@@ -1,9 +1,8 @@
 // The tested causes of generated scenarios. The oracle writes the named faults into a scenario of their own.
 #include <fmt/format.h>
 
-#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/cause/tested_cause.hpp"
 #include "lab/report/cause_json.hpp"
-#include "sim/check/words.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/analysis/faulty_scenarios.hpp"
 #include "tests/support/quick.hpp"
@@ -11,10 +10,10 @@
 namespace lockstep::testing {
 namespace {
 
-/// A run that has only the faults of `evidence`, and its violations of this check and these clients.
-Run run_with(Scenario scenario, const Run& done, const Violation& violation, const std::vector<Evidence>& evidence) {
+/// A run that has only these faults, and its violations of this check and these clients.
+Run run_with(Scenario scenario, const Run& done, const Violation& violation, const std::vector<CauseFault>& faults) {
   const std::vector<FaultSpec> original = std::exchange(scenario.faults, {});
-  for (const Evidence& one : evidence) {
+  for (const CauseFault& one : faults) {
     if (!one.occurrence) continue;
     FaultSpec& pinned = scenario.faults.emplace_back(original.at(one.occurrence->fault));
     if (pinned.at) continue;
@@ -47,25 +46,11 @@ auto key_events_of(const Run& done, const Violation& violation) {
   return events;
 }
 
-/// A pause is in the trace, and ends when the scenario says, unless a crash or the run's end comes first.
-bool is_true_pause(const FaultSpec& spec, const Trace& trace, const Evidence& pause, const std::string& words) {
-  const TrueTime begin = spec.at ? TrueTime(spec.at->base()) : pause.occurrence->at;
-  TrueTime end = std::min(trace.end(), begin + (spec.at ? spec.lasts->base() : pause.occurrence->lasts.value()));
-  bool has_begun = false;
-  for (const Fact& fact : trace.facts()) {
-    if (fact.process != pause.group.at(0) || fact.at < begin) continue;
-    if (fact.kind == (spec.kind == FaultKind::stop ? FactKind::stopped : FactKind::suspended) && fact.at == begin)
-      has_begun = true;
-    if (fact.kind == FactKind::crashed) end = std::min(end, fact.at);
-  }
-  return has_begun && words.find(fmt::format("from {} to {}", words_of(begin), words_of(end))) != std::string::npos;
-}
-
 CauseOracle::Objections objections_to(const Cause& cause, const Scenario& scenario, const Run& done,
                                       const Violation& violation) {
   const CauseOracle oracle(scenario, done, violation);
   CauseOracle::Objections objections;
-  const Run alone = run_with(scenario, done, violation, cause.evidence);
+  const Run alone = run_with(scenario, done, violation, cause.faults);
   const auto is_as_stated = [&](const Violation& one) {
     return one.at == violation.at + cause.begin_shift &&
            (!is_liveness(one.check) || one.lasted == violation.lasted + cause.wait_shift);
@@ -74,44 +59,38 @@ CauseOracle::Objections objections_to(const Cause& cause, const Scenario& scenar
     objections.emplace_back("the faults do not suffice");
   else if (std::none_of(alone.violations.begin(), alone.violations.end(), is_as_stated))
     objections.emplace_back("the faults give the violation at another time");
-  const std::string sentence = describe(done.trace, cause);
+  const std::string sentence = describe(cause);
+  // A history also has the losses of keys that the violation does not depend on.
+  bool has_loss = false, names_crash = false;
   for (const Fact& fact : done.trace.facts()) {
     if (fact.kind != FactKind::restarted && fact.kind != FactKind::crashed) continue;
-    const std::string loss =
-        fmt::format("key was gone from {} at {}", done.trace.name_of(fact.process), words_of(fact.at));
-    if (sentence.find(loss) == std::string::npos) continue;
-    const auto is_that_crash = [&fact](const Evidence& one) {
-      return one.occurrence && (one.at == fact.at || one.until == fact.at);
+    if (std::none_of(cause.steps.begin(), cause.steps.end(), [&fact](const CauseStep& step) {
+          return step.at == fact.at && step.process == fact.process &&
+                 std::regex_search(step.text, std::regex("restarts without|is lost"));
+        }))
+      continue;
+    const auto is_that_crash = [&fact](const CauseFault& one) {
+      return one.occurrence &&
+             (one.occurrence->at == fact.at || one.occurrence->at + one.occurrence->lasts.value_or(0s) == fact.at);
     };
-    if (scenario.nodes.size() == 1 && std::none_of(cause.evidence.begin(), cause.evidence.end(), is_that_crash))
-      objections.emplace_back("the crash that lost the key is not named");
+    has_loss = true;
+    names_crash = names_crash || std::any_of(cause.faults.begin(), cause.faults.end(), is_that_crash);
   }
-  for (std::size_t i = 0; i < cause.evidence.size() && cause.fault_test == FaultTest::minimal; ++i) {
-    if (!cause.evidence[i].occurrence) continue;
-    std::vector<Evidence> fewer = cause.evidence;
+  if (scenario.nodes.size() == 1 && cause.mechanism == Mechanism::lost_in_restart && has_loss && !names_crash)
+    objections.emplace_back("the crash that lost the key is not named");
+  for (std::size_t i = 0; i < cause.faults.size() && cause.fault_test == FaultTest::minimal; ++i) {
+    if (!cause.faults[i].occurrence) continue;
+    std::vector<CauseFault> fewer = cause.faults;
     fewer[i].occurrence.reset();
     const Run without = run_with(scenario, done, violation, fewer);
     // The fault that ended or orphaned the key stays in any case.
     for (const Violation& again : without.violations)
       if (is_as_stated(again) && again.clients == violation.clients &&
           key_events_of(without, again) == key_events_of(alone, again))
-        objections.push_back(fmt::format("fault {} is needless", cause.evidence[i].occurrence->fault));
+        objections.push_back(fmt::format("fault {} is needless", cause.faults[i].occurrence->fault));
   }
-  for (const Cause& clause : clauses_of(cause)) {
-    const Evidence& first = clause.evidence.front();
-    const std::string words = describe(done.trace, clause);
-    const FaultSpec* spec = first.occurrence ? &scenario.faults[first.occurrence->fault] : nullptr;
-    if (spec == nullptr || (spec->kind != FaultKind::stop && spec->kind != FaultKind::suspend))
-      for (const std::string& one : oracle.check_evidence("unknown", words)) objections.push_back(one);
-    else if (!is_true_pause(*spec, done.trace, first, words))
-      objections.push_back("false: " + words);
-  }
+  for (const std::string& one : oracle.check_evidence(name_of(cause.mechanism), sentence)) objections.push_back(one);
   return objections;
-}
-
-Json reported_cause(const Run& done, const Violation& violation, const Cause& cause) {
-  const exports::Story story(done.trace, done.history);
-  return CauseJson(done.trace, violation, cause, steps_of(done.trace, story, done.violations, violation, cause)).value;
 }
 
 void check_generated_causes(int runs, std::size_t mechanisms_min) {
@@ -128,19 +107,17 @@ void check_generated_causes(int runs, std::size_t mechanisms_min) {
     const Violation& violation = done.violations[headline_violation(done.violations).value()];
     const Cause cause = tested_cause_of(*scenario, done, violation);
     const CauseOracle::Objections objections = objections_to(cause, *scenario, done, violation);
-    CAPTURE(objections, describe(done.trace, cause), to_json(*scenario).dump());
+    CAPTURE(objections, describe(cause), to_json(*scenario).dump());
     CHECK(objections.empty());
     CHECK(cause.fault_test == FaultTest::minimal);
-    const Json reported = reported_cause(done, violation, cause);
+    const Json reported = json_of(done.trace, violation, cause);
     CAPTURE(reported.dump(1));
-    const CauseOracle::Objections against_steps = CauseOracle(*scenario, done, violation).check_steps(reported);
+    const CauseOracle::Objections against_steps = CauseOracle(*scenario, done, violation).check_events(reported);
     CAPTURE(against_steps);
     CHECK(against_steps.empty());
     services.emplace(service_of(*scenario).name);
     mechanisms.insert(cause.mechanism);
-    const auto count = [&](auto matches) {
-      return std::count_if(cause.evidence.begin(), cause.evidence.end(), matches);
-    };
+    const auto count = [&](auto matches) { return std::count_if(cause.faults.begin(), cause.faults.end(), matches); };
     with_rates += count([&](auto& one) { return one.occurrence && !scenario->faults[one.occurrence->fault].at; }) > 0;
     with_several += count([](auto& one) { return one.occurrence.has_value(); }) > 1;
     with_jobs += scenario->jobs.has_value();
@@ -167,8 +144,8 @@ TEST_CASE("a run that has recorded its faults gets the same cause, also at the l
     for (const std::uint64_t events_max : {8 * plain.counters.events, 400 * plain.counters.events}) {
       const Cause cause = tested_cause_of(*scenario, plain, violation, events_max);
       CAPTURE(to_json(*scenario).dump(), events_max);
-      CHECK(reported_cause(plain, violation, tested_cause_of(*scenario, detailed, violation, events_max)) ==
-            reported_cause(plain, violation, cause));
+      CHECK(json_of(plain.trace, violation, tested_cause_of(*scenario, detailed, violation, events_max)) ==
+            json_of(plain.trace, violation, cause));
       tests.insert(cause.fault_test);
     }
   }
@@ -186,19 +163,20 @@ TEST_CASE("the oracle notices that both of two interchangeable faults are droppe
   const Violation& violation = done.violations[headline_violation(done.violations).value()];
   const Cause cause = tested_cause_of(scenario, done, violation);
   CHECK(objections_to(cause, scenario, done, violation).empty());
-  const Json reported = reported_cause(done, violation, cause);
-  REQUIRE(reported["events"][1]["kind"] == "key_expired");  // its own clock stood still
-  for (const Json& change :
-       {Json{{"at_ns", 11'500'000'000}}, Json{{"process", "b"}}, Json{{"kind", "deadline"}}, Json{{"step", 9}}}) {
+  const Json reported = json_of(done.trace, violation, cause);
+  REQUIRE(reported["events"][1]["label"] == "a's key expires");  // its own clock stood still
+  for (const Json& change : {Json{{"at_ns", 11'500'000'000}}, Json{{"kind", "decision"}}, Json{{"kind", "key_expired"}},
+                             Json{{"step", 9}}}) {
     Json changed = reported;
     changed["events"][1].update(change);
-    CHECK_FALSE(CauseOracle(scenario, done, violation).check_steps(changed).empty());
+    CHECK_FALSE(CauseOracle(scenario, done, violation).check_events(changed).empty());
   }
   Cause wrong = cause;
-  REQUIRE(wrong.evidence.front().until == TrueTime(14s));
-  wrong.evidence.front().until = TrueTime(23s);  // when the trace shows that it resumed
+  std::string& pause = wrong.steps.at(wrong.faults.front().step.value()).text;
+  pause = "a pauses for 30 s";
   CHECK(objections_to(wrong, scenario, done, violation).size() == 1);
-  wrong.evidence.erase(wrong.evidence.begin());
+  wrong = cause;
+  wrong.faults.erase(wrong.faults.begin());
   CHECK(objections_to(wrong, scenario, done, violation) == CauseOracle::Objections{"the faults do not suffice"});
 }
 

@@ -44,6 +44,9 @@ TEST_CASE("each kind of fault is a caveat if it is aimed at an idle process, and
   // A slot moves by messages between its nodes, so neither of them stays idle.
   const Json move = {{"move_slot", "job"}, {"to", "n2"}};
   CHECK_FALSE(is_flagged(move, R"({"cluster": {}, "algorithm": {"place": "cluster"}})"));
+  CHECK_FALSE(is_flagged({{"cancel", "w-1"}}));
+  CHECK(is_flagged({{"cancel", "late"}},
+                   R"({"clients": {"late": {"starts": "9s", "does": [{"acquire": "job"}, {"release": "job"}]}}})"));
   for (const FaultWord& word : fault_words()) CHECK(kinds.contains(word.kind));
 }
 

@@ -202,9 +202,14 @@ class Test {
 
     // A scenario of the catalogue gets fewer, since there are several for each lock.
     const std::uint64_t times = subject.lock.empty() ? 1 + times_ / 10 : times_;
-    std::map<std::string_view, std::uint64_t> struck;
-    for (const explore::MenuItem& item : targets.fitting()) struck[item.name] = 0;
-    const auto is_short = [times](const auto& kind) { return kind.second < times; };
+    std::map<std::string_view, std::uint64_t> struck, wanted;
+    for (const explore::MenuItem& item : targets.fitting()) {
+      struck[item.name] = 0;
+      // Only one scenario may have the servers for a service's own fault, and a single short one need not change a run.
+      const bool is_rare = subject.lock.empty() && item.kind && own_fault(*item.kind) != nullptr;
+      wanted[item.name] = is_rare ? std::max<std::uint64_t>(times, 4) : times;
+    }
+    const auto is_short = [&wanted](const auto& kind) { return kind.second < wanted[kind.first]; };
     const auto before = std::pair(runs_, facts_[FactKind::granted] + facts_[FactKind::released]);
     const std::uint64_t first = random::hash(subject.name) >> 1;
     for (std::uint64_t number = first; std::any_of(struck.begin(), struck.end(), is_short); ++number) {
@@ -213,7 +218,7 @@ class Test {
             fmt::format("{} never strikes", std::find_if(struck.begin(), struck.end(), is_short)->first));
       Scenario scenario = schedules.draw(number);
       const std::size_t own = program.scenario.faults.size();
-      const auto is_needed = [&](const FaultSpec& fault) { return struck[kind_of(fault)] < times; };
+      const auto is_needed = [&](const FaultSpec& fault) { return struck[kind_of(fault)] < wanted[kind_of(fault)]; };
       if (std::none_of(scenario.faults.begin() + static_cast<std::ptrdiff_t>(own), scenario.faults.end(), is_needed) &&
           struck[order_] >= times)
         continue;
@@ -306,6 +311,20 @@ class Test {
                                  .kind = FaultKind::shutdown,
                                  .processes = {client},
                                  .lasts = Distribution::constant(draws.among<Duration>({1ms, 1s, 10s}))});
+    }
+    execute(scenario);
+    // And again as tasks of one process, which are cancelled before, during or after those shutdowns.
+    const bool can_share =  // a partition must not separate tasks, or the reader would refuse the saved failure
+        std::all_of(scenario.faults.begin(), scenario.faults.end(), [](const auto& one) { return one.groups.empty(); });
+    for (ClientSpec& client : scenario.clients) {
+      if (can_share && client.clock == ClockSpec() && client.site.empty()) client.process = "shared";
+      for (const FactKind fact : {FactKind::message_sent, FactKind::message_delivered})
+        if (const std::uint64_t count = requests[client.name]; count > 0 && requests.size() < 10)
+          scenario.faults.push_back(
+              {.name = fmt::format("cancel-{}", scenario.faults.size()),
+               .when = TriggerSpec{.fact = fact, .process = client.name, .nth = 1 + draws.below(count)},
+               .kind = FaultKind::cancel,
+               .processes = {client.name}});
     }
     execute(scenario);
   }

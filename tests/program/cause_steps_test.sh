@@ -10,23 +10,23 @@ tells() {
   if grep -q -- "$falsehood" told; then fail "$falsehood in: $(cat told)"; fi
 }
 
-tells expired-on-dead-master "n2 found carol's key expired at 19.024" "expired on n1\|clock jumped"
-tells etcd-expiry "carol's key expired at 26.986" "17.506"
+tells expired-on-dead-master "19.024 s carol's key expires on n2" "expires on n1\|clock jumps\|After a failover"
+tells etcd-expiry "at 26.986 s, on n2, carol's key is deleted with its expired lease" "17.506\|returned so late"
 tells set-xx "Two holders, but the data is intact" "Data corrupted\|checked the key"
 tells ttl-repair "bob renewed the key that alice left when it crashed" "released or renewed alice"
 tells overdue-del "alice deleted the key that dead left when it crashed" "released or renewed dead"
-tells split-brain "1. the network was partitioned.* 2. r1 became master.* 3. alice acquired.* 4. bob acquired" "without alice's key"
-tells rolling-restart "renewal did not restore it. 1. alice acquired.* 2. n1 was down" "Note:"
-tells two-nodes "a majority of 2 is 2" "Note:" --with /duration=3min
-tells lagging-follower "A client crashed, and its key remained.* remained on n3 and n2 from 10.5" "from 22.6"
+tells split-brain "(1) at 2.000 s, a network partition.* (2) .* promotes r1.* (3) .* alice enters.* (4) .* bob enters" "lacks alice's key"
+tells rolling-restart "n1 restarts without alice's key.* on n1 it finds no key and changes nothing.* n2 restarts" "Note:"
+tells two-nodes "has 1 of 2 votes, but needs 2" "Note:" --with /duration=3min
+tells lagging-follower "A client crashed, and its key remained.* at 10.581 s, the lock passes to alice" "at 22.6"
 status 0 "$lockstep" export "$here/causes/two-partitions.json" --out partitions.html
-says partitions.html "partition lasts until 36.275 s: n1 | disk"
-says partitions.html "is lost, and so is another one 1.1 s later"
-if grep "in the next -" partitions.html; then fail "the narration tells losses out of order"; fi
-tells third-client "ines deleted omar's key on n1.* zoe acquired the lock.* omar's write at 5.511 s lost zoe's update" "5.511 s lost an update"
+# The second one begins within the first, and only makes it longer.
+says partitions.html "A network partition stops messages between n1 and alice, bob for 28 s"
+if grep -q "the fault &quot;" partitions.html; then fail "a partition has no step of its own"; fi
+tells third-client "ines's DEL deletes omar's key.* zoe enters.* at 5.511 s, omar writes 1; omar has overwritten zoe's write" "overwritten ines"
 status 0 "$lockstep" export "$here/causes/three-clocks.json" --out clocks.svg
-says clocks.svg "clock jumps 5 s ahead, like n2"
+says clocks.svg "clock jumps 5 s forward, like n2"
 sed s/carol/Zoë/g "$here/causes/etcd-expiry.json" >names.json
 status 0 "$lockstep" export names.json --out names.svg
-says names.svg "Zoë writes"
+says names.svg "Zoë reads 2"
 if grep "fenced write" names.svg; then fail "this store checks no tokens"; fi

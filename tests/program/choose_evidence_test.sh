@@ -63,6 +63,21 @@ status 0 "$lockstep" choose --ttl 1s --jobs 20/min --pause 'p50 10ms, max 20ms' 
 tr -s ' \n' ' ' <out >words
 says words "But a sample of 3 cannot rule out jobs"
 
+# What would get no verdict as today's setting is no cure. The duplicates of today are still told.
+job() { echo '@Scheduled(cron = "0 0 * * * *") @SchedulerLock(lockAtMostFor = "'"$1"'") void run() { '"$2"' }'; }
+status 0 "$lockstep" choose --takes 20m --settings "$(job PT10M '')"
+says out "Raise lockAtMostFor"
+for ttl in PT30M PT10M; do
+  status 2 "$lockstep" choose --takes 20m --settings "$(job "$ttl" 'pool.submit(report);')"
+  says out "No verdict: pool.submit() may change the result"
+  ! grep -E "Raise|lockAtMostFor =" out || fail "a cure is promised"
+done
+status 1 "$lockstep" choose --takes 80m --settings "$(job PT10M 'pool.submit(report);')" --tolerate 1/month
+says out "jobs a month run twice"
+says out "No verdict"
+status 2 "$lockstep" choose --lock redisson --settings 'codec: json' --ttl 1s --takes 5s --json
+says out '"no_verdict":"'
+
 # A target that the user has set is an expectation.
 status 0 "$lockstep" "$@" --takes 1s --tolerate 1/month
 status 1 "$lockstep" "$@" --takes 4s --tolerate 1/month

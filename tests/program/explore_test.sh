@@ -16,7 +16,7 @@ says out "pause<=5s"
 status 1 "$lockstep" explore mine.json --faults pause --max-faults 1 --check data --out found --json --junit report.xml "$timing"
 says out '{"checks":["mutual_exclusion","stale_write","lost_update"],"faults":[{'
 says out '"file":"found/mine.mutual_exclusion.paused_past_expiry.json"'
-says report.xml '<failure message="two holders, stale write, lost update: alice '
+says report.xml '<failure message="two holders, stale write, lost update: The holder was paused'
 status 0 "$lockstep" run found
 status 0 "$lockstep" run found --with '/faults=[]' --json
 says out '"result":"removed"'

@@ -62,7 +62,7 @@ status 1 "$lockstep" grade "$first/exercise.json" no-ttl.lua --out found
 for lock in no-ttl with-ttl; do
   status 0 "$lockstep" export found/no-ttl.json --with /algorithm/lua=$lock.lua --out found/race.txt
   grep '^cause: ' found/race.txt >cause
-  says cause "bob overwrote alice's key"
+  says cause "overwrites alice's key"
   if grep expired cause; then fail "the cause for $lock.lua speaks of expiry"; fi
 done
 

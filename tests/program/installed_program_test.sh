@@ -20,6 +20,28 @@ suggests 0 " lockstep export" run overrun
 suggests 1 " lockstep explore" shrink fencing --check foreign_release
 suggests 0 " lockstep run" sweep gc-pauses --runs 20 --jobs 1
 suggests 1 " lockstep explain" explore "$share/lockstep/docs/examples/two-workers.json" --faults pause --max-faults 1 --first --out found
+
+# The manual's paths work in any folder, for whatever is read.
+rm -rf docs scenarios
+status 0 lockstep course courses/locks --lesson expiry
+status 0 lockstep run --quiet scenarios/4-fencing
+status 0 lockstep check assignments/ scenarios/4-fencing/fencing.json
+status 0 lockstep compare fencing scenarios/4-fencing/fencing.json --runs 2
+status 0 lockstep run fencing --with '/algorithm/lua=examples/lua/set-nx-px.lua;/expect=null'
+! has_extras || status 0 lockstep choose --ttl 30s --takes docs/examples/jobs.csv --pause docs/examples/gc.log
+status 0 lockstep list scenarios
+status 2 lockstep course courses/missing
+says err 'there is no folder "courses/missing"'
+# An output is never one of them, and the user's own file wins.
+mkdir -p docs/pictures scenarios/4-fencing
+status 0 lockstep export overrun --out docs/pictures/fencing-slide.svg
+step test -s docs/pictures/fencing-slide.svg
+step cmp "$share/lockstep/docs/pictures/fencing-slide.svg" "$source_folder/docs/pictures/fencing-slide.svg"
+echo '{"mine": 1}' >scenarios/4-fencing/fencing.json
+status 2 lockstep run scenarios/4-fencing
+says err /mine
+rm -r docs scenarios
+
 if grep -srnE '^[^/]*"([^"]*[^`"])?\./lockstep' "$source_folder/lab" "$source_folder/viz" "$source_folder/cli" "$source_folder/extras" --include='*.?pp' |
   grep -v 'program_name\.cpp\|manual_page\.cpp'; then fail "use program_name()"; fi
 

@@ -55,3 +55,17 @@ sed 's/now() + ttl/now() + 2 * ttl/' "$source_folder/examples/lua/set-nx-px.lua"
 status 1 "$lockstep" explain mine.json --with /algorithm/lua=optimistic.lua --jobs 2
 says out "obligation validity, without damage"
 says out "optimistic.lua:12: SET job"
+
+# An error that only a fault brings about leads a search's answer, with its line and that fault.
+cat >compares-nil.lua <<'LOCK'
+function acquire(name)
+  local lease = { valid_until = now() + ttl * 0.9, token = random_token() }
+  return redis.call("SET", name, lease.token, "NX", "PX", ttl) and now() < lease.valid_until and lease
+end
+function release(lease)
+  return redis.call("EVAL", 'return redis.call("GET", KEYS[1]) == ARGV[1] and redis.call("DEL", KEYS[1]) or 0', 1, lease.name, lease.token) > 0
+end
+LOCK
+status 2 "$lockstep" explore compares-nil.lua --faults crash --max-faults 1 --timing fixed
+head -n 4 out | tr -s ' \n' ' ' >headline
+says headline "compares-nil.lua:6: attempt to compare number with nil. Its fault: crash n1"

@@ -22,12 +22,13 @@ done <files
 fits run redlock-pause-after-check
 says out "Data corrupted"
 says out "Despite this failure: 15 of 15 expectations held"
+says out "has 5 of 5 votes and needs 3"
+status 0 "$lockstep" run redlock-pause-after-check --details
 # From 0 to 16.1 s in 56 columns: alice's lease ends at 9.9 s and bob's begins at 10.1 s; both write.
 grep -Eq '^  alice +={34}!{18}W$' out || fail "alice's row"
 grep -Eq '^  bob {45}={7}W={13}$' out || fail "bob's row"
 grep -Eq '^  alice paused +-{53}$' out || fail "the pause"
 grep -Eq '^  two holders {37}\^{18}$' out || fail "the overlap"
-status 0 "$lockstep" run redlock-pause-after-check --details
 says out "Settings"
 fits run redlock-pause-after-check --until 5s
 says out "stopped after 5 s"
@@ -36,7 +37,7 @@ fits run gc-pauses --seed 3 --with /duration=20min --with /algorithm/ttl=3s
 says out "All violations: two holders"
 says out "Cause of the worst"
 fits run redlock-pause-after-check --until 14s
-says out "paused from 0.050 s to 14.000 s, when the run ended"
+says out "0.050 s  alice: paused"
 says out "The run has a violation after its end: stale write, lost update"
 # A command that exceeds a line is saved.
 export XDG_CACHE_HOME="$PWD/my cache"
@@ -45,6 +46,8 @@ ln -sf "$lockstep" lockstep
 status 0 env PATH="$PWD:$PATH" sh -c "cd / && $(sed -n 's/^  Draw it: sh/sh/p' out) --out saved.txt"
 says saved.txt "Alice's long pause"
 fits run fencing
+says out "disk rejects alice's write"
+status 0 "$lockstep" run fencing --details
 grep -Eq '^  alice .*X' out || fail "the rejected write"
 
 fits explore "$source_folder/docs/examples/two-workers.json" --check lost_update --faults pause --max-faults 1 --timing fixed

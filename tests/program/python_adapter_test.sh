@@ -41,9 +41,9 @@ search 0 calm.json --faults 'crash<=1s' --check stuck_lock --lock-command "$pyth
 # A lock that blocks its clients does not pass.
 sed 's/return lease.name, token/return None/' "$python_examples/setnx_expire.py" >never_grants.py
 sed '/redis.pexpire/d; s/return self.redis.eval.*/return True/' "$python_examples/setnx_expire.py" >never_frees.py
-for lock in never_grants never_frees; do
-  search 1 calm.json --faults 'pause<=1ms' --check data --first --lock-command "$python $lock.py"
-  says err "makes no progress"
+for lock in "never_grants:makes no progress" "never_frees:breaks an obligation: release"; do
+  search 1 calm.json --faults 'pause<=1ms' --check data --first --lock-command "$python ${lock%%:*}.py"
+  says err "${lock#*:}"
 done
 
 # A renewal that overwrites another client's key is the lock's own mistake.

@@ -61,7 +61,7 @@ fails slew.json --with '/faults/0/ppm=83333; /faults/1/ppm=1'
 checked='/algorithm/clock=wall; /clients/alice/on_expiry=check_before_write; /expect={"never": ["stale_write", "lost_update"]}'
 passes pair.json --with "$checked" --with "$(with_fault '{"at": "1s", "suspend": "alice", "for": "15s"}')"
 fails pair.json --with "$checked" --with "$(with_fault '{"at": "1s", "suspend": "alice", "for": "15s", "clock": "both"}')"
-says out "both clocks stopped"
+tr -s ' \n' ' ' <out | grep -q "both clocks stopped" || fail "the cause does not say that both clocks stopped"
 
 # A slowdown stretches the work that is under way, and only while it lasts: 2 s at a quarter of the speed cost 1.5 s.
 fails pair.json --with "$(with_fault '{"at": "1s", "slow": "alice", "times": 100, "for": "50s"}')"

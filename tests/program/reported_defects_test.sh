@@ -17,9 +17,9 @@ found_until_fixed() {
 }
 
 found_until_fixed long-wait.json redlock-5-retrying.js redlock-5.js \
-  "bob's lease had already expired when its acquire returned" --faults "crash<=100ms"
+  "bob enters the critical section with a lease that expired" --faults "crash<=100ms"
 # A stall without end shows another defect: version 4 waits for every node.
 found_until_fixed short-job.json redlock-5.js redlock-4.js \
-  "alice's lease had already expired when its acquire returned" --faults "stall<=20s"
+  "alice enters the critical section with a lease that expired" --faults "stall<=20s"
 found_until_fixed watchful-holder.json "redis-semaphore.js redis-semaphore-5.3.0" "redis-semaphore.js redis-semaphore-5.3.1" \
   '"lost_update"' --faults pause --check lost_update

@@ -97,6 +97,18 @@ verdict 0 shows.json --with /algorithm/ttl=10s
 says out 'You have fixed it'
 verdict 1 shows.json --with /algorithm/ttl=10s --with '/faults=[{"at": "0s", "crash": "n1"}]'
 verdict 1 shows.json --with /algorithm/ttl=10s --with '/expect/sometimes=["lost_update", "deadlock"]'
+# What it removes does not vouch for a run that tests nothing else: the verdict is that of the file without it.
+pause='"faults": [{"when": {"client": "alice", "acquired": "k"}, "pause": "alice", "for": "15s"}]'
+pair demonstrates 10s 2s "$pause"', "expect": {"never": ["lease_overlap"], "sometimes": ["stale_write"], "numbers": {"violations": ">= 1"}}'
+pair forbids 10s 2s "$pause"', "expect": {"never": ["lease_overlap"]}'
+for file in forbids demonstrates; do
+  verdict 0 $file.json --with /algorithm/ttl=30s
+  verdict 0 $file.json --with /faults/0/for=1s
+  verdict 2 $file.json --with /clients/bob/starts=30s
+  says_words 'never lease_overlap was not exercised'
+  verdict 2 $file.json --with /faults/0/when/nth=2
+done
+verdict 0 shows.json --with /clients/bob/starts=30s
 sed 's/== 1/== 99/' shows.json >wrong-number.json
 sed 's/"final.d": "== 1"/"acquire_latency.max": "< 500ms"/' shows.json >slow.json
 verdict 0 slow.json

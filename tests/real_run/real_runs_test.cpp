@@ -85,8 +85,8 @@ TEST_CASE("a real library's loss signal is not told as the moment at which the l
   });
   real.history = History(real.trace);
   const std::string page = export_run(scenario, real, ExportFormat::html);
-  CHECK(page.find("can no longer rely on its lock") != std::string::npos);
-  CHECK(page.find("lease expires on its own clock while") == std::string::npos);
+  CHECK(page.find("lock is reported lost") != std::string::npos);
+  CHECK(page.find("lease expires, but") == std::string::npos);
 }
 
 TEST_CASE("a check that a real run cannot observe has not held") {

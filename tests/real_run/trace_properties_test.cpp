@@ -24,7 +24,7 @@ EffectsOfProperties effects_of(const TraceProperties& properties) {
   CHECK(done.trace.digest() == digest);
   const std::string text = export_run(scenario, done, ExportFormat::text, picture::Occasion::page);
   return {.names_tokens = text.find(" clock, as ") != std::string::npos,
-          .has_cause = picture::Recording(scenario, done).cause.has_value(),
+          .has_cause = !picture::Recording(scenario, done).cause.steps.empty(),
           .can_be_repeated = analysis::is_repeatable(scenario, done)};
 }
 

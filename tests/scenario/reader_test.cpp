@@ -589,7 +589,7 @@ TEST_CASE("faults: messages", "[reader][messages]") {
       {R"({"faults": [{"at": "1s"}]})",
        "/faults/0: expected one of \"stop\", \"pause\", \"suspend\", \"pause_vm\", \"slow\", \"crash\", \"restart\", \"partition\", "
        "\"slow_link\", \"loss\", \"stall\", \"step_clock\", \"slew_clock\", \"drift\", \"slow_server\", "
-       "\"power_loss\", \"shutdown\", \"slow_command\", \"cache_fill\", \"move_slot\", \"slow_script\", \"delete_key\" or \"flush\" to say what happens, found none of them"},
+       "\"power_loss\", \"shutdown\", \"slow_command\", \"cancel\", \"cache_fill\", \"move_slot\", \"slow_script\", \"delete_key\" or \"flush\" to say what happens, found none of them"},
       {R"({"faults": [{"at": "61s", "stop": "alice"}]})",
        "/faults/0/at: expected a time before the end of the run (60s), found \"61s\""},
       {R"({"faults": [{"at": "1s", "after": "1s", "stop": "alice"}]})",

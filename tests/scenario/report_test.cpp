@@ -218,7 +218,7 @@ TEST_CASE("the page gives verdict, cause, programs, numbers and settings, and on
   const std::string page = full_report(desk.console, summarise_with_cause(pause, run(pause)), {});
   std::size_t at = 0;
   for (const char* part : {"Verdict\n  Data corrupted", "Checked, none found: lease overlap, foreign release, lock unavailable,",
-                           "\nCause\n  alice was paused", "\nClients\n  alice  acquire region, read log, work 2s,",
+                           "\nCause\n  The holder was paused", "\nClients\n  alice  acquire region, read log, work 2s,",
                            "\nNumbers\n", "\nSettings\n", "at 1s: pause alice, for 79s"}) {
     INFO(part);
     at = page.find(part, at);

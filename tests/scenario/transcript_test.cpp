@@ -35,5 +35,5 @@ TEST_CASE("a transcript names a needed fault that the trace does not point to", 
   const Scenario scenario = two_writers("{}", R"({"at": "0s", "pause": "a", "for": "4s"},
                                                  {"at": "3.5s", "pause": "b", "for": "20s"})");
   CHECK(export_run(scenario, run(scenario), ExportFormat::text)
-            .find("; in addition, a was paused from 0.000 s to 4.000 s.\n") != std::string::npos);
+            .find("(1) at 0.000 s, a pauses for 4 s;") != std::string::npos);
 }

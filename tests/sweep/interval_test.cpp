@@ -15,6 +15,8 @@ using namespace lockstep::testing;
 using Catch::Approx;
 
 namespace {
+
+RunCounts counts_of(const Run& run) { return Tally().add(run, 0); }
 /// A coin that shows heads with probability p.
 class Coin {
  public:
@@ -117,7 +119,7 @@ TEST_CASE("95 % intervals of a mean difference cover the known one 930 to 995 ti
       const std::uint64_t seed = replication_seed(repetition, r), other = replication_seed(repetition, 1000 + r);
       // Alice's wait: she comes first and keeps the lock, and the run may end as soon as she has it.
       const auto wait = [](const Scenario& scenario, std::uint64_t its_seed) {
-        return *side_run_of(run(scenario, {.seed = its_seed, .until = Duration(400'000'000)})).wait_ns;
+        return *counts_of(run(scenario, {.seed = its_seed, .until = Duration(400'000'000)})).wait_ns;
       };
       const double one = wait(a, seed);
       pairs.add(one, wait(b, seed));
@@ -144,7 +146,7 @@ TEST_CASE("95 % intervals of a paired difference cover the known one 930 to 995 
     Pairing pairing;
     for (std::uint64_t r = 0; r < 80; ++r) {
       const std::uint64_t seed = replication_seed(repetition, r);
-      pairing.add(r, side_run_of(run(a, {.seed = seed})), side_run_of(run(b, {.seed = seed})));
+      pairing.add(counts_of(run(a, {.seed = seed})), counts_of(run(b, {.seed = seed})));
     }
     REQUIRE(pairing.hits[mutual_exclusion].only_a == 0);
     const Interval interval = paired_difference(pairing.hits[mutual_exclusion], 0.95);
@@ -163,10 +165,10 @@ TEST_CASE("McNemar's exact test finds a difference where there is none at most a
   for (std::uint64_t repetition = 0; repetition < 1000; ++repetition) {
     Pairing same, different;  // each pair of different seeds, so that the sides do not go together
     for (std::uint64_t r = 0; r < 60; ++r) {
-      const SideRun one = side_run_of(run(a, {.seed = replication_seed(repetition, 2 * r)}));
+      const RunCounts one = counts_of(run(a, {.seed = replication_seed(repetition, 2 * r)}));
       const std::uint64_t other = replication_seed(repetition, 2 * r + 1);
-      same.add(r, one, side_run_of(run(a, {.seed = other})));
-      different.add(r, one, side_run_of(run(b, {.seed = other})));
+      same.add(one, counts_of(run(a, {.seed = other})));
+      different.add(one, counts_of(run(b, {.seed = other})));
     }
     const PairedHits& none = same.hits[mutual_exclusion];
     const PairedHits& some = different.hits[mutual_exclusion];

@@ -77,7 +77,9 @@ TEST_CASE("the answer is a sentence about what matters most", "[sweep][words]") 
         "Data corrupted in all 50 runs of 1 minute. Mutual exclusion violated in all of them.");
   CHECK(has(warnings_about(*often.report), "The outcome does not depend on the seed"));
 
-  const Swept never(plan_with(50, {"/faults/0/for/exponential=10ms"}));
+  const Swept alone(plan_with(50, {"/faults/0/for/exponential=10ms"}));
+  CHECK(answer_of(*alone.report).starts_with("No verdict: no two clients competed"));
+  const Swept never(plan_with(50, {"/faults/0/for=2s"}));
   CHECK(has(answer_of(*never.report), "No violation in 50 runs of 1 minute."));
 
   const Swept varied(plan_with(50, {}, {"/faults/0/for=1s,15s"}));

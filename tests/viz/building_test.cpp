@@ -133,7 +133,7 @@ TEST_CASE("by mouse: a Sentinel failover loses the lock") {
   user.drop("editor/crash", "n1", 700ms);
   user.end_at("fault/1", 9s);
   CHECK(user.sees(Check::lease_overlap));
-  CHECK_THAT(user.model().recording->reason, ContainsSubstring("r1"));
+  CHECK_THAT(describe(user.model().recording->cause), ContainsSubstring("r1"));
   user.tap({"editor/section/servers"});
   user.look("failover");
   user.tap({"editor/wait"});
@@ -148,7 +148,7 @@ TEST_CASE("by mouse: the same in eight gestures, by delaying the replication of 
   user.drop("editor/crash", "n1", 700ms);
   user.end_at("fault/1", 9s);
   CHECK(user.sees(Check::lease_overlap));
-  CHECK_THAT(user.model().recording->reason, ContainsSubstring("r1"));
+  CHECK_THAT(describe(user.model().recording->cause), ContainsSubstring("r1"));
   CHECK(user.gestures() <= 8);
 }
 

@@ -41,14 +41,14 @@ struct Scheduler : Viewer {
 };
 
 const std::map<std::string, std::string> puzzle_solutions = {
-    {"get-then-set", "next:sends SET; stage/message/Alice>Redis; skip:Bob acquires; stage/message/Alice>Redis; next"},
-    {"setnx-then-expire", "next; crash/Alice; skip:Violation"},
-    {"plain-del", "skip:Alice acquires; pause/Alice; advance; skip:Bob acquires; resume/Alice; skip:Violation"},
-    {"get-then-del", "next:sends DEL; hold/Alice>Redis; advance; skip:Bob acquires; deliver/Alice>Redis"},
+    {"get-then-set", "next:sends SET; stage/message/Alice>Redis; skip:Bob enters; stage/message/Alice>Redis; next"},
+    {"setnx-then-expire", "next; crash/Alice; skip:An outage"},
+    {"plain-del", "skip:Alice enters; pause/Alice; advance; skip:Bob enters; resume/Alice; skip:a foreign release"},
+    {"get-then-del", "next:sends DEL; hold/Alice>Redis; advance; skip:Bob enters; deliver/Alice>Redis"},
     {"pause", "next:reads 0; pause/Alice; advance; skip:Bob writes; resume/Alice; skip:lost update"},
-    {"failover", "next:replication; hold/A>B; stage/A; stage/menu/crash; skip:Violation"},
+    {"failover", "next:replication; hold/A>B; stage/A; stage/menu/crash; skip:is violated"},
     {"clock-jump",
-     "skip:Alice acquires; stage/A; stage/menu/clock-forward; stage/B; stage/menu/clock-forward; skip:Violation"},
+     "skip:and enters; stage/A; stage/menu/clock-forward; stage/B; stage/menu/clock-forward; skip:is violated"},
     {"fenced-writes", "next:reads 0; pause/Alice; advance; skip:Bob reads; resume/Alice; skip:lost update"}};
 
 }  // namespace
@@ -100,7 +100,7 @@ TEST_CASE("a quorum's requests are handled together or singly, and Undo returns 
   const std::uint64_t calm = user.model().trace().digest();
   user.play("hold/alice>A,B,C,D,E; singly; deliver/alice>C");
   CHECK(user.model().by_hand.sentence.starts_with("On C, alice's SET NX PX creates the key"));
-  user.play("advance:alice's SET NX PX to A, B, D and E times out.");
+  user.play("advance:On A, B, D and E, alice's SET NX PX times out");
   user.save_png(artefact("by-hand-quorum.png"));
   user.tap("undo");
   user.tap("undo");
@@ -163,8 +163,8 @@ TEST_CASE("a pause between GET and DEL stays there with fencing, or else the hea
 }
 
 TEST_CASE("a held message is still held when fencing shifts the times, and in a link", "[viz]") {
-  for (const char* clicks : {"next:sends DEL; hold/Alice>Redis; advance; skip:Bob acquires; deliver/Alice>Redis",
-                             "next:GET finds; hold/Redis>Alice; advance; skip:Bob acquires; deliver/Redis>Alice"}) {
+  for (const char* clicks : {"next:sends DEL; hold/Alice>Redis; advance; skip:Bob enters; deliver/Alice>Redis",
+                             "next:GET at line; hold/Redis>Alice; advance; skip:Bob enters; deliver/Redis>Alice"}) {
     Scheduler user(390, 844);
     user.open(LOCKSTEP_SOURCE_DIR "/courses/locks/puzzles/get-then-del.json");
     user.play(clicks);

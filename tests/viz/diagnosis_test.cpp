@@ -69,11 +69,12 @@ TEST_CASE("the Why panel's cause names a needed fault that the trace does not po
                                                                   {"at": "3.5s", "pause": "b", "for": "20s"})"));
   StoryDesk desk;
   desk.pump(model);
-  desk.reasons(model, model.recording->headline.value());
-  CHECK(desk.cause().starts_with("b was paused"));
-  CHECK(desk.cause().find("a was paused") == std::string::npos);
+  desk.explain(model, model.recording->headline.value());
+  CHECK(describe(*desk.cause()).find("b pauses") != std::string::npos);
+  CHECK(desk.cause()->fault_test == FaultTest::untested);
   while (desk.is_busy()) desk.pump(model);
-  CHECK(desk.cause().ends_with("; in addition, a was paused from 0.000 s to 4.000 s"));
+  CHECK(desk.cause()->fault_test == FaultTest::minimal);
+  CHECK(desk.cause()->steps.front().text == "a pauses for 4 s");
 }
 
 TEST_CASE("the shrunk scenario in the window keeps its pause") {

@@ -150,7 +150,8 @@ TEST_CASE("choosing a lock changes nothing that the exercise forbids, and a faul
   CHECK(pupil.has_solved());
   pupil.act("lab.set", "/algorithm/ttl=200ms");
   CHECK(pupil.feedback() ==
-        "Not solved yet. Both alice and bob are in the critical section at once, even without any fault.");
+        "Not solved yet. alice and bob are in the critical section at once: mutual exclusion is violated. This happens "
+        "even without any fault.");
   pupil.act("lock.set", "set-blind-del");
   CHECK(pupil.model().whole_run()->scenario.algorithm.ttl == 200ms);
   CHECK(pupil.model().whole_run()->scenario.duration == 6s);

@@ -162,7 +162,7 @@ TEST_CASE("figure: a click on a step or on another violation shows why, also in 
   const CauseStep expiry = reader.model().cause().steps.at(1);
   reader.click_text("lease expires");
   CHECK(reader.model().cursor.at == expiry.at);
-  CHECK(reader.model().notice == "2. " + expiry.brief);
+  CHECK(reader.model().notice == "2. " + timed_text_of(expiry));
   REQUIRE(reader.click("cause/1"));
   CHECK(reader.model().cursor.at < expiry.at);
 
@@ -170,12 +170,12 @@ TEST_CASE("figure: a click on a step or on another violation shows why, also in 
   const auto deletion =
       std::find_if(all.begin(), all.end(), [](auto& one) { return one.check == Check::foreign_release; });
   REQUIRE(deletion != all.end());
-  CHECK(reader.text_with("alice deletes bob's key") == nullptr);
+  CHECK(reader.text_with("alice's DEL deletes bob's key") == nullptr);
   reader.perform("view.fit");
   reader.frames(2);
   REQUIRE(reader.click("timeline/ruler", reader.part_of_time(deletion->at), 0.8F));
   reader.settle();
-  CHECK(reader.text_with("alice deletes bob's key") != nullptr);
+  CHECK(reader.text_with("alice's DEL deletes bob's key") != nullptr);
   reader.check_steps();
 
   reader.perform("export.svg", artefact("figure.svg"));
@@ -190,7 +190,7 @@ TEST_CASE("figure: an export keeps steps apart that lie within a band") {
   const RecordingPtr run =
       picture::record(read_scenario_file(LOCKSTEP_SOURCE_DIR "/tests/program/causes/two-locks.json").scenario.value());
   const picture::Axis axis = picture::Excerpt(*run).axis;
-  const std::vector<CauseStep>& steps = run->steps.steps;
+  const std::vector<CauseStep>& steps = run->cause.steps;
   REQUIRE(steps.size() == 4);
   const auto position = [&axis](const CauseStep& step) { return axis.position(static_cast<double>(step.at.ns())); };
   for (std::size_t i = 1; i < steps.size(); ++i)
@@ -208,7 +208,7 @@ TEST_CASE("figure: a request names its sender on another lane, and its reply may
   FigureReader reader;
   reader.open(LOCKSTEP_SOURCE_DIR "/tests/program/causes/third-client.json");
   const RecordingPtr whole = reader.model().recording;
-  reader.show(picture::run_until(*whole, whole->steps.steps.at(3).at));
+  reader.show(picture::run_until(*whole, whole->cause.steps.back().at));
   CHECK(reader.text_with("write: no reply yet") != nullptr);
 
   reader.open(catalogue("redlock-restart-without-persistence"));

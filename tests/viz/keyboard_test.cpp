@@ -151,7 +151,7 @@ TEST_CASE("a page gets a puzzle as text, with named moves of 40 px that a phone 
   CHECK(user.page_has("buttons", "by-hand/hold/Alice>Redis", "label") == "Hold GET from Alice to Redis");
   for (const char* control : {"next", "next", "hold/Alice>Redis", "skip", "skip", "deliver/Alice>Redis", "next"})
     user.tap(std::string("by-hand/") + control);
-  CHECK_THAT(user.page_has("text", "events", "text"), ContainsSubstring("two holders"));
+  CHECK_THAT(user.page_has("text", "events", "text"), ContainsSubstring("mutual exclusion is violated"));
   for (int fix = 1; !user.model().by_hand.is_puzzle_solved; ++fix) {
     REQUIRE(fix < 5);
     user.act("focus.press", "puzzle/fix/" + std::to_string(fix));

@@ -487,8 +487,8 @@ TEST_CASE("the story is saved as a page that needs nothing else") {
   viewer.settle();
   const std::string page = text_of_file(file);
   CHECK(page.find("<svg") != std::string::npos);
-  CHECK(page.find("alice acquires &quot;") != std::string::npos);
-  CHECK(page.find("How: alice was paused from 1.000 s to 80.000 s") != std::string::npos);
+  CHECK(page.find("alice enters the critical section") != std::string::npos);
+  CHECK(page.find("at 1.000 s, alice pauses in the critical section for 79 s") != std::string::npos);
   const std::string title = "A GC pause of 79 s";
   std::size_t titles = 0;  // of the window, and above the picture
   for (std::size_t at = page.find(">" + title); at != std::string::npos; at = page.find(">" + title, at + 1)) ++titles;

@@ -133,7 +133,8 @@ TEST_CASE("presenting: a clicker steps, the timeline scrubs, and a fault is drag
   const std::string opening = lecturer.sentence();
   CHECK(opening == lecturer.model().recording->scenario.question);
   lecturer.press("PageDown");
-  CHECK_THAT(lecturer.sentence(), ContainsSubstring("alice enters the critical section"));
+  CHECK_THAT(lecturer.sentence(),
+             ContainsSubstring("alice has 5 of 5 votes and needs 3, and enters the critical section"));
   lecturer.press("F5");
   lecturer.press("PageUp");
   CHECK(lecturer.sentence() == opening);

@@ -49,7 +49,7 @@ void draw_run_verdict(const ComparedRun& run, std::size_t index, bool can_focus,
   const bool is_truncated = recording.trace().is_repeatable() && is_cut_short(recording);
   ui.words(recording.conclusion_with_warning() + (is_truncated ? " The run is truncated: it has too many events." : ""),
            Face::text, verdict_colour(recording, ui.look));
-  if (!recording.short_reason.empty()) explain_item(ui, paragraph_of(recording.steps) + '.');
+  if (!recording.cause.steps.empty()) explain_item(ui, describe(recording.cause) + '.');
 }
 
 void draw_within(const Sheet& sheet, Point origin, const Area& area, const Ui& ui) {

@@ -147,7 +147,7 @@ std::optional<std::string> probe(Robot& robot, const std::string& name) {
   if (name == "first-difference") return first_difference_in(m);
   if (name == "primitives") return std::to_string(robot.app().timeline().primitives());
   if (name == "palette") return m.is_open(Dialog::palette) ? "open" : "closed";
-  if (name == "reason") return m.recording ? m.recording->reason : "";
+  if (name == "reason") return m.recording ? describe(m.recording->cause) : "";
   if (name == "cursor") return seconds_of(static_cast<double>(m.cursor.at.ns()));
   if (name == "view.begin") return seconds_of(m.axis.time(m.view.begin));
   if (name == "view.end") return seconds_of(m.axis.time(m.view.end));

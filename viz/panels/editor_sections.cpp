@@ -8,6 +8,7 @@
 
 #include "algorithms/registry.hpp"
 #include "lab/analysis/index/wording.hpp"
+#include "lab/scenario/format/fault_names.hpp"
 #include "sim/services/list/services.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/name_edits.hpp"
@@ -223,7 +224,7 @@ void EditorSections::draw_steps(const Json& steps, const std::string& pointer, U
       draw_steps(step["loop"], here + "/loop", ui);
       ImGui::Unindent(ui.em(0.8F));
     } else if (!controls_->draw_as(pointer_to(here, kind), kind, ui)) {
-      ui.words(kind + ' ' + (step.front().is_string() ? step.front().get<std::string>() : "for a random time"));
+      ui.words(kind + ' ' + (step.front().is_object() ? "for a random time" : lockstep::plain_words(step.front())));
     }
   }
 }

@@ -64,19 +64,21 @@ void draw_state_table(const StateTable& table, Ui& ui) {
 
 void ServiceTables::catch_up(const Model& model) {
   const std::size_t wanted = std::min(model.cursor.fact + 1, model.recording->fact_count());
-  if (recording_ != model.recording || wanted < events_) {
+  if (recording_ != model.recording || wanted < events_ || model.cursor.at < at_) {
     state_.reset();
     recording_ = model.recording;
     state_.emplace(service_of(recording_->scenario).name, recording_->trace());
     events_ = 0;
   }
   for (; events_ < wanted; ++events_) state_->read(recording_->fact(events_));
+  at_ = model.cursor.at;
+  state_->pass_time(at_);
 }
 
 void ServiceTables::draw(const Model& model, Ui& ui) {
   if (!model.recording->scene.has_service_state) return;
   catch_up(model);
-  if (const std::string summary = state_->summary(false); !summary.empty()) ui.words(summary, Face::small, ui.look.ink);
+  if (const std::string summary = state_->summary(); !summary.empty()) ui.words(summary, Face::small, ui.look.ink);
   for (const StateTable& table : state_->tables(model.cursor.at)) draw_state_table(table, ui);
 }
 

@@ -18,6 +18,7 @@ class ServiceTables {
   RecordingPtr recording_;
   std::optional<ServiceState> state_;  // after so many events
   std::size_t events_ = 0;
+  TrueTime at_{};
 };
 
 }  // namespace lockstep::viz

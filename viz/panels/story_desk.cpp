@@ -1,7 +1,7 @@
 #include "viz/panels/story_desk.hpp"
 
 #include "lab/analysis/contract/breach_cause.hpp"
-#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/cause/tested_cause.hpp"
 
 namespace lockstep::viz {
 
@@ -54,27 +54,16 @@ const Inspection* StoryDesk::inspection(const Model& model) {
   return &inspection_;
 }
 
-StoryDesk::CauseText StoryDesk::text_of(const Recording& run, std::size_t violation, const Cause& cause) {
-  const std::vector<Violation>& all = run.run.violations;
-  return {lockstep::describe(run.trace(), cause), std::make_shared<CauseSteps>(steps_of(run.trace(), run.story, all, all[violation], cause))};
-}
-
-const std::vector<Reason>& StoryDesk::reasons(const Model& model, std::size_t violation) {
+void StoryDesk::explain(const Model& model, std::size_t violation) {
   const auto& violations = model.recording->run.violations;
   if (violation != explained_ && violation < violations.size()) {
-    reasons_ = explain_violation(told(*model.recording), model.recording->causality, violations[violation]);
-    const Trace& trace = model.recording->trace();
-    const Cause untested = cause_of(trace, model.recording->story, violations[violation]);
-    cause_ = text_of(*model.recording, violation, untested);
+    cause_ = std::make_shared<Cause>(cause_of(model.recording->account, violations[violation]));
     explained_ = violation;
     is_testing_ = true;
     tester_.order([of = model.recording, violation](auto& desk) {
-      Cause cause = tested_cause_of(of->scenario, of->run, of->run.violations[violation]);
-      if (violation == of->headline) cause = analysis::with_breach_of_script(cause, of->scenario, of->run);
-      desk.publish(text_of(*of, violation, cause));
+      desk.publish(std::make_shared<const Cause>(tested_cause_of(of->scenario, of->run, of->account, of->run.violations[violation], tested_events_max)));
     });
   }
-  return reasons_;
 }
 
 }  // namespace lockstep::viz

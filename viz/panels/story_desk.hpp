@@ -9,7 +9,6 @@
 #include "viz/story/inspection.hpp"
 #include "viz/story/pages.hpp"
 #include "lab/report/telling/narration.hpp"
-#include "viz/story/walk.hpp"
 
 namespace lockstep::viz {
 
@@ -25,19 +24,17 @@ class StoryDesk {
   const Inspection* inspection(const Model& model);
   /// The step of the page at which the client is at the cursor; SIZE_MAX: none.
   std::size_t step_of(const Model& model, const Page& page, ProcessId client);
-  /// Why the first violation, or the one chosen, came about.
-  const std::vector<Reason>& reasons(const Model& model, std::size_t violation);
-  /// The cause of the violation that `reasons` was last asked about: from the trace alone, until the runs without each
-  /// fault have been made.
-  const std::string& cause() const { return cause_.exact; }
-  const std::shared_ptr<const CauseSteps>& steps() const { return cause_.steps; }
+    /// Begins with the cause of this violation, unless that is the present one.
+  void explain(const Model& model, std::size_t violation);
+  /// That cause: from the account alone, until the runs without each fault have been made.
+const std::shared_ptr<const Cause>& cause() const { return cause_; }
 
  private:
   struct Telling {
     explicit Telling(RecordingPtr of)
         : recording(std::move(of)),
           log(*recording),
-          narration(narrate(told(*recording, &log))),
+          narration(narrate(told(*recording))),
           playback(recording->trace()) {}
     RecordingPtr recording;
     ProcessLog log;
@@ -53,14 +50,8 @@ class StoryDesk {
   Inspection inspection_;
   std::size_t inspected_fact_ = SIZE_MAX;
   TrueTime inspected_at_{};
-  std::vector<Reason> reasons_;
-  struct CauseText {
-    std::string exact;
-    std::shared_ptr<const CauseSteps> steps;
-  };
-  static CauseText text_of(const Recording& run, std::size_t violation, const Cause& cause);
-  CauseText cause_;
-  Latest<CauseText> tester_;
+  std::shared_ptr<const Cause> cause_;
+  Latest<std::shared_ptr<const Cause>> tester_;
   bool is_testing_ = false;  // until its result is taken
   std::size_t explained_ = SIZE_MAX;
 };

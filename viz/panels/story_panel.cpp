@@ -109,15 +109,8 @@ class StoryPanel final : public Panel {
                     : current != SIZE_MAX && i > current ? ui.look.quiet
                                                          : ui.look.ink;
       look.edge = tone_colour(sentence.tone, ui.look);
-      // The headline has the cause.
-      const auto& headline = model.recording->headline;
-      const bool is_headline = headline && model.recording->run.violations[*headline].at == sentence.at;
-      const std::size_t cause = is_headline ? sentence.cause_begins : std::string::npos;
-      const std::string text = model.display.shows_details || sentence.short_text.empty()
-                                   ? sentence.text.substr(0, cause)
-                                   : sentence.short_text + (is_headline ? "" : sentence.short_cause);
       if (row(ui, rows_[i].name,
-              fmt::format("{}  {}{}", time_words(model, sentence.at), sign(sentence.tone), text), look))
+              fmt::format("{}  {}{}", time_words(model, sentence.at), sign(sentence.tone), sentence.text), look))
         ui.ask(action::select_event(sentence.fact));
       rows_[i].step = ImGui::GetCursorScreenPos().y - at.y;
       if (i == current && (scrolled_to_ != current || scrolled_in_ != std::pair(model.version, ImGui::GetScrollMaxY()))) {

@@ -1,4 +1,4 @@
-// "Why?": the shortest chain of causes that led to a violation, each link a place in the picture.
+// "Why?": the cause of any violation of the run, each step a place in the picture.
 #include <fmt/format.h>
 
 #include <cstdlib>
@@ -6,6 +6,7 @@
 #include "sim/check/words.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
+#include "lab/report/picture/timeline.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -26,8 +27,8 @@ class WhyPanel final : public Panel {
     if (std::exchange(selected_, model.selected) != model.selected && model.selected) explain_selection(model);
     if (!model.explained) return;
     desk_->pump(model);
-    desk_->reasons(model, *model.explained);
-    if (std::exchange(model.explained_cause, desk_->steps()) != desk_->steps()) model.reveal_cause();
+    desk_->explain(model, *model.explained);
+    if (std::exchange(model.explained_cause, desk_->cause()) != desk_->cause()) model.reveal_cause();
   }
 
   void add_actions(ActionList& list) override {
@@ -53,7 +54,7 @@ class WhyPanel final : public Panel {
       m.select(step.fact);
       if (const double at = m.axis.position(static_cast<double>(step.at.ns())); at < m.view.begin || at > m.view.end)
         m.view.reveal(m.axis, at);
-      m.notice = fmt::format("{}. {}", index + 1, step.brief);
+      m.notice = fmt::format("{}. {}", index + 1, timed_text_of(step));
     }));
   }
 
@@ -70,23 +71,21 @@ class WhyPanel final : public Panel {
       ui.quiet(fmt::format("{} of {}", shown + 1, violations.size()));
     }
     ImGui::Dummy({1, ui.em(0.2F)});
-    const std::vector<Reason>& reasons = desk_->reasons(model, shown);
-    ui.words(model.display.shows_details ? "Cause: " + desk_->cause() + "." : desk_->steps()->reason);
+        desk_->explain(model, shown);
+    const Cause& cause = *desk_->cause();
+    ui.words(cause.reason.empty() ? "These steps lead to it." : cause.reason);
     ui.mark("why/cause");
-    for (std::size_t i = 0; i < reasons.size(); ++i) {
-      const Reason& reason = reasons[i];
+    for (std::size_t i = 0; i < cause.steps.size(); ++i) {
+      const CauseStep& step = cause.steps[i];
       RowLook look;
       look.face = Face::small;
-      look.is_current = reason.fact == model.cursor.fact;
-      look.colour = reason.is_causal ? ui.look.ink : ui.look.quiet;
-      look.edge = reason.is_causal ? ui.look.past : ui.look.fault;
-      if (row(ui, fmt::format("why/{}", i),
-              fmt::format("{}  {}", time_words(model, model.recording->fact(reason.fact).at), reason.text),
-              look))
-        ui.ask(action::select_event(reason.fact));
+      look.is_current = step.at == model.cursor.at;
+      look.colour = look.edge = colour_of_step(ui.look, step);
+      if (row(ui, fmt::format("why/{}", i), fmt::format("{}  {}", time_words(model, step.at), step.text), look))
+        ui.ask(action::select_event(step.fact.value_or(model.recording->fact_at(step.at))));
     }
-    ui.quiet("Blue events happen-before the violation. The others contributed, but no message links them to it.");
-  }
+    if (!cause.remark.empty()) ui.quiet(cause.remark);
+}
 
  private:
   /// A real run has too few facts for a cause.

@@ -23,16 +23,16 @@ std::string state_of_flight(const schedule::Flight& flight, TrueTime now) {
                                        : "";
 }
 
-void add_message_row(std::vector<MessageRow>& rows, const stage::Scope& scope, const schedule::Moves& moves,
+void add_message_row(std::vector<MessageRow>& rows, const account::Account& run, const schedule::Moves& moves,
                      const std::vector<schedule::Flight>& flights, TrueTime now) {
   std::vector<std::string> from, to, labels;
   const auto add_once = [](std::vector<std::string>& list, std::string_view word) {
     if (std::find(list.begin(), list.end(), word) == list.end()) list.emplace_back(word);
   };
   for (const schedule::Flight& flight : flights) {
-    add_once(from, scope.recording.trace().name_of(flight.trip->from));
-    add_once(to, scope.recording.trace().name_of(flight.trip->to));
-    add_once(labels, schedule::label_of(scope, *flight.trip));
+    add_once(from, run.trace.name_of(flight.trip->from));
+    add_once(to, run.trace.name_of(flight.trip->to));
+    add_once(labels, schedule::label_of(run, *flight.trip));
   }
   std::string name = fmt::format("{}>{}", fmt::join(from, ","), fmt::join(to, ","));
   while (std::any_of(rows.begin(), rows.end(), [&](const MessageRow& row) { return row.name == name; })) name += '+';
@@ -148,7 +148,7 @@ void ScheduleDesk::follow(Model& model) {
   const std::size_t version = lab_->branches().current();
   if (is_new) {
     run_ = std::make_unique<const stage::Walkthrough>(model.recording, std::nullopt, "");
-    events_ = std::make_unique<const schedule::Events>(scope());
+    events_ = std::make_unique<const schedule::Events>(*run_->recording);
     if (!destination_ && cursors_.contains(version)) model.set_cursor(cursors_[version]);
     follow_puzzle();
   }
@@ -197,8 +197,9 @@ void ScheduleDesk::describe(TrueTime at) {
   flights.resize(std::min(flights.size(), Situation::messages_max));
   situation_.further_messages = moves.flights().size() - flights.size();
   for (const auto& group : grouped(run_->recording->story, flights))
-    add_message_row(situation_.together, scope(), moves, group, at);
-  for (const schedule::Flight& flight : flights) add_message_row(situation_.singly, scope(), moves, {flight}, at);
+    add_message_row(situation_.together, run_->recording->account, moves, group, at);
+  for (const schedule::Flight& flight : flights)
+    add_message_row(situation_.singly, run_->recording->account, moves, {flight}, at);
   for (const stage::Box& box : run_->cast.boxes) {
     if (box.is_group()) continue;
     const ProcessId process = box.members.front();
@@ -218,7 +219,7 @@ void ScheduleDesk::make(Model& model, const schedule::Move& move) {
     if (written.contains("duration")) version["duration"] = written["duration"];
   }
   const std::string what = move.process ? std::string(model.trace().name_of(move.process))
-                                        : schedule::label_of(scope(), *move.flights.front().trip);
+                                        : schedule::label_of(run_->recording->account, *move.flights.front().trip);
   go_on(model, std::move(version), fmt::format("{} {}", schedule::title_of_move(move.kind), what), moved.at);
 }
 

@@ -62,7 +62,6 @@ class ScheduleDesk {
   const PuzzleState& puzzle() const { return puzzle_; }
 
  private:
-  stage::Scope scope() const { return {*run_->recording, run_->log, run_->cast, stage::Telling::full}; }
   schedule::Moves moves_at(TrueTime at) const;
   void choose_first(Model& model, schedule::Move::Kind kind);
   void open(Model& model);

@@ -41,7 +41,7 @@ CausePage caption_of(const Model& model, const Ui& ui, float width) {
 
 /// `is_compact`: each step has only its label.
 CausePage page_of(const Model& model, const Ui& ui, float width, bool is_compact) {
-  const CauseSteps& cause = model.cause();
+  const Cause& cause = model.cause();
   CausePage page{.height = ui.em(0.4F)};
   const auto write = [&](const std::string& text, Face face, Colour colour, float left) {
     const std::string lines = wrapped(text, ui.metrics, face, width - left - ui.em(1));
@@ -59,10 +59,8 @@ CausePage page_of(const Model& model, const Ui& ui, float width, bool is_compact
   if (!is_compact || model.explained) write(cause.reason, Face::small, ui.look.ink, ui.em(0.6F));
   for (const CauseStep& step : cause.steps) {
     const float top = page.height;
-    write(is_compact                    ? with_process(model, step)
-          : model.display.shows_details ? step.text
-                                        : step.brief,
-          Face::small, colour_of_step(ui.look, step), ui.em(2));
+    write(is_compact ? with_process(model, step) : timed_text_of(step), Face::small, colour_of_step(ui.look, step),
+          ui.em(2));
     page.rows.push_back({ui.em(0.3F), top - ui.em(0.18F), width - ui.em(0.8F), page.height - ui.em(0.18F)});
     paint_step_number(page.sheet, ui.look, ui.metrics, {ui.em(1.1F), top + ui.metrics.half_label()}, page.rows.size(),
                       step);

@@ -12,7 +12,7 @@ namespace {
 std::string verdict_as_text(const Recording& run) {
   std::string text = run.conclusion + '\n';
   for (const std::string& warning : run.warnings()) text += warning + '\n';
-  if (!run.reason.empty()) text += "Cause: " + run.reason + ".\n";
+  if (!run.cause.steps.empty()) text += "Cause: " + describe(run.cause) + ".\n";
   for (const Repeated& one : told_once(run.run.violations))
     text += run.run.violations[one.first].text + words_of(one) + '\n';
   if (const std::string idle = run.verdict.not_exercised_text(); !idle.empty())

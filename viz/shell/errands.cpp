@@ -155,8 +155,8 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
 Errands::Opened Errands::run_changed(const std::string& path, const std::vector<Change>& changes, const LockCommand& command, Meter& meter) {
   ReadValues values = read_values_of_file(path, command);
   if (!values.json) return {path, nullptr, format_problems(path, values.problems), ""};
-  for (const Change& change : changes)
-    if (const std::optional<Problem> problem = make_change(change, *values.json, command)) return {path, nullptr, format_problems(path, {*problem}), ""};
+  if (const AppliedChanges applied = apply_changes(changes, *values.json, command); !applied.problems.empty())
+    return {path, nullptr, format_problems(path, applied.problems), ""};
   if (values.json->is_object()) remove_experiment(*values.json);
   ReadResult read = read_scenario_json(*values.json, stem_of(path) + "-run.json", directory_of(path), command);
   if (!read.scenario) return {path, nullptr, format_problems(path, read.problems), ""};

@@ -442,8 +442,7 @@ void Model::find_occurrences() {
     notice = pattern.complaint;
     return;
   }
-  const std::vector<Occurrence> occurrences = find_pattern(
-      {recording->run.trace, recording->story, recording->narrator, recording->run.violations}, pattern);
+  const std::vector<Occurrence> occurrences = find_pattern(picture::told(*recording), pattern);
   auto found = std::make_shared<Matches>(recording->fact_count(), char{0});
   for (const Occurrence& occurrence : occurrences)
     for (const std::size_t fact : occurrence) (*found)[fact] = 1;

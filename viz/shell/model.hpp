@@ -69,7 +69,7 @@ struct Model {
   Cursor cursor;
   std::optional<std::size_t> selected;         ///< a fact
   std::optional<std::size_t> explained;        ///< a violation; nothing: the headline's
-  std::shared_ptr<const CauseSteps> explained_cause;  ///< of that; null until it is known
+  std::shared_ptr<const Cause> explained_cause;  ///< of that; null until it is known
   std::optional<ProcessId> lane;               ///< stepping stays on it
   std::optional<TimelineInput::Range> range;                  ///< a stretch that was marked, for its statistics
   std::shared_ptr<const Relations> relations;  ///< to the selected fact, when shown
@@ -163,7 +163,7 @@ struct Model {
 
   /// Needs: the run has a violation.
   std::size_t explained_violation() const { return explained.value_or(recording->headline.value_or(0)); }
-  const CauseSteps& cause() const { return explained_cause ? *explained_cause : recording->steps; }
+  const Cause& cause() const { return explained_cause ? *explained_cause : recording->cause; }
   /// Moves the view, if it does not show all of that cause.
   void reveal_cause();
   /// What the timeline shows of the open run, or of each compared one.

@@ -109,7 +109,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
                          packed(ui.look.danger));
   text(Face::text, left + ui.em(1.4F), y, cut_to(ui.metrics, Face::text, words, wide - ui.em(1.4F)),
        data_suffered ? ui.look.danger_text : ui.look.ink);
-  const std::string& reason = model.recording->steps.reason;
+  const std::string& reason = model.recording->cause.reason;
   text(Face::text, left + ui.em(1.4F), y + ui.em(1.35F),
        cut_to(ui.metrics, Face::text, reason.empty() ? scenario.question : reason, wide - ui.em(1.4F)),
        reason.empty() ? ui.look.quiet : ui.look.ink);

@@ -239,7 +239,7 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
       ui.quiet("hatched: too many holders");
       break;
     case Hit::Target::step:
-      ui.words(model.cause().steps[hit.index].brief);
+      ui.words(timed_text_of(model.cause().steps[hit.index]));
       break;
     case Hit::Target::band:
       ui.words(fmt::format("{} {}", recording.scene.bands[hit.index].attempts.size(),

@@ -29,6 +29,7 @@ Json test_of_lock(const char* lua) {
   Budget budget;
   Options watched = options;
   watched.should_stop = [&] { return budget.is_spent(); };
+  watched.is_enough = [](const Result& so_far) { return !so_far.incidents.empty(); };
   watched.progress = [&](const Result& so_far) {
     budget.note(so_far, options);
     browser_report_runs(static_cast<double>(so_far.runs()));

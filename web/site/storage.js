@@ -94,12 +94,18 @@ export function store(name, changes) {
   if (warning && warning.textContent !== text) warning.textContent = text;
 }
 
+/** A member is stored whole. @param {Record<string, any>} before @param {Record<string, any>} after */
+function changedMembers(before, after) {
+  const changed = Object.keys({ ...before, ...after }).filter((member) => JSON.stringify(before[member]) !== JSON.stringify(after[member]));
+  return Object.fromEntries(changed.map((member) => [member, after[member] ?? null]));
+}
+
 /** The changes for store() that turn one state of a record into another. @param {Record<string, any>} before @param {Record<string, any>} after */
 export function changesBetween(before, after) {
   /** @type {Record<string, unknown>} */
   const changes = {};
   for (const field of Object.keys({ ...before, ...after })) {
-    if (hasMembers(after[field])) changes[field] = changesBetween(Object(before[field]), after[field]);
+    if (hasMembers(after[field])) changes[field] = changedMembers(Object(before[field]), after[field]);
     else if (before[field] !== after[field]) changes[field] = after[field] ?? null;
   }
   return changes;

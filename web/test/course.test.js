@@ -134,9 +134,9 @@ test("an assignment: a counterexample beside the script, drafts, and handing in"
   await page.locator(".cm-keyword").first().waitFor();
   const starter = await scriptOf(page);
   assert.equal(await check(page), "fail");
-  while ((await page.locator("#next").getAttribute("aria-disabled")) !== "true" && !/DEL deletes \w+'s key/.test(await page.locator("#sentence").textContent()))
+  while ((await page.locator("#next").getAttribute("aria-disabled")) !== "true" && !/DEL at line \d+ deletes \w+'s key/.test(await page.locator("#sentence").textContent()))
     await page.locator("#next").click();
-  assert.match(await page.locator("#sentence").textContent(), /DEL deletes \w+'s key/);
+  assert.match(await page.locator("#sentence").textContent(), /DEL at line \d+ deletes \w+'s key/);
   assert.equal(await scriptOf(page), starter);
   await page.screenshot({ path: artefact("assignment.png") });
 

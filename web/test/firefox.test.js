@@ -53,7 +53,7 @@ test("Firefox: Check fails the starter with a counterexample, and passes the sol
   await click("#check");
   await shown("#feedback.failed");
   await click("#next");
-  assert.match(await textOf("#sentence"), /GET finds no key/);
+  assert.match(await textOf("#sentence"), /GET at line 4 finds no key/);
   await page.screenshot({ path: artefact("firefox-assignment.png") });
   const solution = readFileSync(join(root, "assignments/solutions/1-setnx.lua"), "utf8");
   await page.$eval(".CodeMirror", (it, text) => it.CodeMirror.setValue(text), solution);

@@ -17,11 +17,11 @@ test("a puzzle is solved by taps, survives a reload, is remembered, and leads to
   await page.goto(`${browser.origin}/index.html`);
   await viewer.open(await page.locator(".puzzles a").first().evaluate((link) => link.href));
   for (const control of ["next", "next", "hold/Alice>Redis", "skip", "skip", "deliver/Alice>Redis"]) await tap(`by-hand/${control}`);
-  assert.match((await tap("by-hand/next")).sentence, /two holders/);
+  assert.match((await tap("by-hand/next")).sentence, /mutual exclusion is violated/);
   assert.equal((await tap("puzzle/fix/1")).solved, false);
   await page.reload();
   await page.waitForFunction(() => globalThis.lockstep !== undefined);
-  assert.match((await viewer.settle()).sentence, /two holders/);
+  assert.match((await viewer.settle()).sentence, /mutual exclusion is violated/);
   assert.equal((await tap("puzzle/fix/2")).solved, true);
   await page.screenshot({ path: artefact("puzzle-phone.png") });
   const { x, y } = await viewer.point("puzzle/onward");

@@ -52,7 +52,10 @@ for (const release of releases) {
       if (value.tested) await page.getByText(value.solved ? "Solved." : "Not yet.", { exact: true }).waitFor();
       // The page has stored what it restored.
       const now = await page.evaluate(async (name) => (await import("./storage.js")).load(name), `lesson/${id}`);
-      for (const field of Object.keys(value)) assert.deepEqual(now[field], value[field], `${id}: ${field}`);
+      const { slide, ...kept } = value;
+      for (const field of Object.keys(kept)) assert.deepEqual(now[field], kept[field], `${id}: ${field}`);
+      // A slide's number has become its event.
+      assert.equal(Boolean(now.place.after) || now.place.slides > 0, slide > 0, `${id}: place`);
     }
   });
 

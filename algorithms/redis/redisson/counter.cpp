@@ -10,7 +10,7 @@ Task<AcquireResult> RedissonCounter::acquire(Client& client, Resource resource) 
   if (is_set_.insert(resource).second)
     co_await redisson::execute(client, node_, scripts::set_number(scripts_, resource, first_), options_.node_timeout,
                                redisson::Repeat::if_unanswered);
-  const OwnerToken permit = client.new_owner_token();
+  const OwnerToken permit = client.unique_token();
   const Request take = scripts::about(scripts_.take, resource, permit, scripts_.expires ? options_.ttl : Duration(0));
   const Request subscribe = scripts::about(scripts_.subscribe, resource);
   const NotifiedWait::Taken taken = co_await wait_.take(client, node_, take, subscribe);

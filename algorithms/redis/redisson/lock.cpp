@@ -59,7 +59,7 @@ Task<NotifiedWait::Taken> RedissonLock::spin(Client& client, Request lock) {
 }
 
 Task<Outcome> RedissonLock::release(Client& client, Lease lease) {
-  const Request unlock = scripts::unlock(scripts_, lease.resource, owner_, options_.ttl, client.new_owner_token());
+  const Request unlock = scripts::unlock(scripts_, lease.resource, owner_, options_.ttl, client.unique_token());
   const Request sent = scripts::sent_at(client.now(ClockKind::wall), unlock);
   const Reply reply = co_await redisson::execute(client, node_, sent, options_.node_timeout);
   watchdog_.release(lease.resource);

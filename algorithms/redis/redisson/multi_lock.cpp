@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "algorithms/redis/redisson/lock.hpp"
+#include "sim/model/lock_notes.hpp"
 #include "sim/services/redis/requests.hpp"
 
 namespace lockstep {
@@ -20,6 +21,7 @@ Task<AcquireResult> RedissonMultiLock::acquire(Client& client, Resource resource
   LocalTime counted_from = client.now(options_.clock);
   const std::vector<NodeId> acquired = co_await take(client, resource, wait_time(client));
   if (acquired.empty()) co_return Outcome::no;
+  note_decision(client, resource, {.is_accepted = true, .votes = acquired.size(), .voters = nodes_.size(), .needed = needed_});
   if (own_.gives_lease) {                                          // Step 3
     counted_from = client.now(options_.clock);
     const Request expire = redis::expire(resource, options_.ttl);
@@ -58,6 +60,7 @@ Task<std::vector<NodeId>> RedissonMultiLock::take(Client& client, Resource resou
     } else if (acquired.size() == needed_) {
       break;
     } else if (++failures > failures_max) {                                                                 // Step 2
+      note_decision(client, resource, {.votes = acquired.size(), .voters = nodes_.size(), .needed = needed_});
       co_await unlock(client, resource, std::exchange(acquired, {}));
       if (!waits) break;
       failures = 0;
@@ -89,7 +92,7 @@ Task<std::size_t> RedissonMultiLock::unlock(Client& client, Resource resource, s
   std::size_t unlocked = 0, asked = 0;
   std::vector<NodeId> answered;
   const Request unlock =
-      scripts::unlock(scripts::reentrant_lock, resource, owner_, options_.ttl, client.new_owner_token());
+      scripts::unlock(scripts::reentrant_lock, resource, owner_, options_.ttl, client.unique_token());
   AskAll answers = client.ask_all(locks, unlock, options_.node_timeout);
   for (const Reply& answer : co_await answers) {
     const NodeId node = locks[asked++];

@@ -1,5 +1,6 @@
 #include "algorithms/redis/redlock_clients/node_redlock.hpp"
 
+#include "sim/model/lock_notes.hpp"
 #include "sim/services/redis/requests.hpp"
 
 namespace lockstep {
@@ -49,6 +50,13 @@ Task<bool> NodeRedlock::attempt(Client& client, Request script) {
   for (const Reply& vote : co_await votes) votes_for += vote.yes() ? 1 : 0;
   const std::size_t votes_against = nodes_.size() - votes_for;
   if (votes_for < quorum_ && votes_against < quorum_) co_await client.sleep_for(LockOptions::no_ttl);  // a tie
+  if (script.operation != redis::op::compare_and_delete)
+    note_decision(client, script.resource,
+                  {.is_renewal = script.operation == redis::op::compare_and_expire,
+                   .is_accepted = votes_for >= quorum_,
+                   .votes = votes_for,
+                   .voters = nodes_.size(),
+                   .needed = quorum_});
   co_return votes_for >= quorum_;
 }
 

@@ -1,5 +1,6 @@
 #include "algorithms/redis/redlock_clients/redlock_py.hpp"
 
+#include "sim/model/lock_notes.hpp"
 #include "sim/services/redis/requests.hpp"
 
 namespace lockstep {
@@ -13,8 +14,10 @@ Task<AcquireResult> RedlockPy::acquire(Client& client, Resource resource) {
     const LocalTime end = client.now(options_.clock);
     const Duration left = validity(end - start);
     const Lease lease{.resource = resource, .owner = value, .valid_until = end + left};
-    if (votes.yes >= majority_ && left > Duration::zero()) {
-      const bool has_errors = votes.yes + votes.refused < nodes_.size();
+    const bool is_held = votes.yes >= majority_ && left > Duration::zero();
+    const bool has_errors = votes.yes + votes.refused < nodes_.size();
+    note_decision(client, resource, decision_on(votes, is_held && !has_errors, end - start, left));
+    if (is_held) {
       if (has_errors) co_return Outcome::unknown;  // raise MultipleRedlockException(redis_errors)
       co_return lease;
     }

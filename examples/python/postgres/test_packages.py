@@ -35,6 +35,6 @@ def test_procrastinate(sim):
         send.defer(to="ada")
     sim.processes(lambda: app.run_worker(wait=False), count=2, restart=True)
     sim.at_end(lambda: mail.calls == ["ada"])
-    sim.explore("", max_runs=30)
+    sim.explore("", max_runs=30, caveats=["untried_races"])
     with pytest.raises(Failure, match="The final check fails after a crash"):
         sim.explore("crash")

@@ -1,133 +1,44 @@
-// The cause of a violation, as a value derived from the trace. Reports word it; the shrinker and the search compare it.
+// The cause of a violation: the history that led to it, as a reason and numbered steps.
 #pragma once
 
-#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
-#include <string_view>
 #include <vector>
 
-#include "lab/analysis/index/story.hpp"
-#include "sim/check/verdict.hpp"
+#include "lab/analysis/account/account.hpp"
+#include "lab/analysis/cause/mechanism.hpp"
 #include "sim/model/fault.hpp"
 
 namespace lockstep {
 
-/// How a violation came about. lab/analysis/cause/README.md describes each.
-enum class Mechanism : std::uint8_t {
-  unknown,
-  // The holder outlived its lease or session.
-  paused_past_expiry,
-  slowed_past_expiry,
-  work_outlasted_lease,
-  expired_when_granted,
-  slow_store,
-  renewal_cut_off,
-  renewal_unanswered,
-  // The service dropped or ignored a lock that its holder considered valid.
-  client_clock,
-  server_clock,
-  lease_overestimated,
-  session_ended,
-  lost_in_restart,
-  evicted,
-  deleted_by_operator,
-  failover,
-  foreign_delete,
-  foreign_overwrite,
-  foreign_renewal,
-  late_release,
-  disjoint_quorums,
-  granted_while_held,
-  // Data and fencing tokens.
-  without_lock,
-  delayed_write,
-  unprotected_access,
-  unordered_tokens,
-  // Progress.
-  crashed_holder,
-  paused_client,
-  lost_reply,
-  lost_release,
-  late_request,
-  key_restored,
-  orphaned_key,
-  servers_unavailable,
-  waiter_cut_off,
-  requests_refused,
-  no_retry,
-  held_too_long,
-  overtaken,
-  lock_order,
-  not_reentrant,
-  // Jobs.
-  rerun_after_release,
-  job_skipped,
-  job_unfinished,
-  job_not_started,
-  // Raft.
-  raft_state_lost,
-  raft_double_vote,
-  raft_minority_leader,
-  raft_stale_leader,
-  raft_log_conflict,
-  // Progress, continued: the numbers above are released.
-  lost_wakeup,
-  livelock,
-  hung_request,
-  hung_release,
-  discarded_grant,
-  self_blocked,
-  // Fencing tokens, continued.
-  non_atomic_token,
-  // A real library.
-  uncaught_exception,
-  // Progress, continued.
-  permits_exhausted,
-  count
-};
-inline constexpr std::size_t mechanism_count = static_cast<std::size_t>(Mechanism::count);
+struct CauseStep {
+  enum class Kind : std::uint8_t { event, fault, deadline, decision, violation };
 
-/// The enumerator's name: "paused_past_expiry".
-std::string_view name_of(Mechanism mechanism);
-/// The check's title, or a more specific one that the mechanism justifies: "lock unavailable (orphaned)".
-std::string_view title_of(Check check, Mechanism mechanism);
-
-/// A fault or an event of a cause. An event never refers to a fault, so it can be told without one.
-struct Evidence {
-  enum class Kind : std::uint8_t {
-    event,          ///< or a fault, if `fault` is not 0
-    further_fault,  ///< told after the events
-    context,        ///< an event that shows no mechanism, such as a grant
-    expiry,         ///< of `who`'s lease, session or key
-    clock,          ///< the error of a clock without a fault
-    unfenced_read,  ///< at the store in `group`
-    breach,         ///< a broken obligation, which a sentence tells instead of the events
-    wait,           ///< of `who` or `group`, from `at` to `until`
-    remark,         ///< on the test of the faults
-  };
-
-  /// A literal with gaps named after the members below. One that begins with a comma or a space continues the previous.
-  std::string_view pattern;
-  ProcessId who{}, whom{};
-  std::vector<ProcessId> group{};
-  TrueTime at{}, until{};
-  Duration length{0};
-  std::int64_t count = 0, total = 0;
-  Resource resource{};
-  std::string detail{};
-  std::optional<Fact> fact{};  ///< if present, `pattern` is a service's own and has gaps for the fields of this event
-  std::size_t fault = 0;       ///< if it names a fault of the run, a number that only this fault has
   Kind kind = Kind::event;
-  std::optional<FaultOccurrence> occurrence{};  ///< of a tested fault
-  std::optional<FactKind> event{};  ///< the one at `at` that it tells of, where that instant may have several
-  std::string_view label{};         ///< a pattern for a timeline, where that event alone says too little
+  TrueTime at{};
+  ProcessId process{};  ///< on whose lane it stands; none for a job that is due
+  /// Index into the trace. A deadline and a lock's decision have none, nor has a fault that the trace does not record,
+  /// such as `cache_fill`.
+  std::optional<std::size_t> fact{};
+  std::string text{};                  ///< a clause without its time: "alice pauses in the critical section for 15 s"
+  std::string label{};                 ///< for that lane: "paused for 15 s"
+  std::string brief{};                 ///< the label with its lane and lines: "alice: paused for 15 s"
+  std::vector<int> lines{};            ///< of a Lua lock
+  bool is_turn = false;                ///< what a client believes and what is true part in it
+  bool is_refusal = false;             ///< an attempt fails because a key is there
+  std::vector<std::size_t> entries{};  ///< indices into Account::entries(); of a repeated step, its first occurrence
+};
+
+struct CauseFault {
+  std::optional<FaultOccurrence> occurrence{};  ///< if it was tested
+  std::string text{};
+  std::optional<std::size_t> step{};  ///< an index; nothing: it is one of too many
 };
 
 /// What is known about the faults that a cause names.
 enum class FaultTest : std::uint8_t {
-  untested,        ///< they were read from the trace
+  untested,        ///< they are all that hit the clients and servers of its history
   too_long,        ///< likewise, since the run is too long to repeat
   not_repeatable,  ///< likewise, since the violation did not recur
   sufficient,      ///< they alone give the violation; the limit on repetitions ended the search for fewer
@@ -139,31 +50,38 @@ inline constexpr Duration unstated_shift_max = 100ms;
 
 struct Cause {
   Mechanism mechanism = Mechanism::unknown;
-  std::vector<Evidence> evidence;  ///< in the order in which it is told; never empty
+  std::string reason{};            ///< a sentence; empty if the mechanism is unknown
+  std::vector<CauseStep> steps{};  ///< in order of time; reports number them from 1
+  std::vector<CauseFault> faults{};
+  std::vector<ProcessId> processes{};  ///< that its steps are about, other than as one of like nodes
+  std::string remark{};                ///< a sentence on the limits that have shaped it; may be empty
   FaultTest fault_test = FaultTest::untested;
   /// With only the named faults: how much later the violation begins, and how much longer a wait lasts.
   Duration begin_shift{0}, wait_shift{0};
 };
 
-/// From the trace alone, so its faults are untested. Linear in the trace.
-Cause cause_of(const Trace& trace, const exports::Story& story, const Violation& violation);
-/// The same for each of them; the trace is indexed only once.
-std::vector<Cause> causes_of(const Trace& trace, const exports::Story& story, std::span<const Violation> violations);
+/// From the account alone, so its faults are untested. Needs: a violation of that run.
+Cause cause_of(const account::Account& run, const Violation& violation);
+/// For a broken obligation: the steps that tell these events of the trace, with the faults before the last of them.
+Cause cause_of_events(const account::Account& run, std::span<const std::size_t> facts);
+/// That of `cause_of`, without the cost of its words.
+Mechanism mechanism_of(const account::Account& run, const Violation& violation);
 
-/// One sentence without a final full stop: "alice was paused from 0.050 s to 15.000 s; its lease expired at ...".
-std::string describe(const Trace& trace, const Cause& cause);
-/// The same with times in milliseconds, unless two would then look alike.
-std::string describe_briefly(const Trace& trace, const Cause& cause);
-/// The same for a picture, with as few decimals as tell its times apart.
-std::string short_text_of(const Trace& trace, const Cause& cause);
+/// The index of the step at which the run goes wrong: the first turn that a line of the lock makes, or else its last
+/// line that is no refusal, the first turn, or the last step. Needs: it has steps.
+std::size_t wrong_step_of(const Cause& cause);
 
-bool continues_clause(const Evidence& evidence);
-/// Each observation, with those that continue it.
-std::vector<Cause> clauses_of(const Cause& cause);
-/// The first of those that is more than context.
-Cause first_clause_of(Cause cause);
+/// "10.059 s". The numbers of the steps give their order, so two times may look alike.
+std::string time_of(const CauseStep& step);
+/// "at 10.059 s, alice's key expires on n1"
+std::string timed_text_of(const CauseStep& step);
+/// "The reason. (1) first step; (2) second step", without a final full stop, for a report that has no room for a list.
+std::string describe(const Cause& cause);
 
-/// The violation whose cause a report states: the first of mutual exclusion, or else the first of all.
+/// The violation whose cause a report states: the two holders that have led to the first loss of data, or else the
+/// first two holders, the first deadlock, or the first violation.
 std::optional<std::size_t> headline_violation(std::span<const Violation> violations);
+/// Of the checks that one mechanism violates, the one with the lowest rank is the root.
+std::ptrdiff_t root_rank(Check check);
 
 }  // namespace lockstep

@@ -1,7 +1,6 @@
 #include "lab/analysis/cause/cause_verdict.hpp"
 
 #include <algorithm>
-#include <iterator>
 
 #include "lab/analysis/cause/cause.hpp"
 #include "sim/check/conclusion.hpp"
@@ -9,16 +8,14 @@
 namespace lockstep {
 
 std::string_view stuck_lock_title(const Trace& trace, const History& history, std::span<const Violation> violations) {
-  std::vector<Violation> stuck;
-  std::copy_if(violations.begin(), violations.end(), std::back_inserter(stuck),
-               [](const Violation& one) { return one.check == Check::stuck_lock; });
-  if (stuck.empty()) return title_of(Check::stuck_lock);
-  const std::vector<Cause> causes = causes_of(trace, exports::Story(trace, history), stuck);
-  const std::string_view first = title_of(Check::stuck_lock, causes.front().mechanism);
-  const bool is_common = std::all_of(causes.begin(), causes.end(), [first](const Cause& cause) {
-    return title_of(Check::stuck_lock, cause.mechanism) == first;
+  const auto is_stuck = [](const Violation& one) { return one.check == Check::stuck_lock; };
+  if (std::none_of(violations.begin(), violations.end(), is_stuck)) return title_of(Check::stuck_lock);
+  const exports::Story story(trace, history);
+  const account::Account run(trace, history, story, violations, {});
+  const bool is_orphaned = std::all_of(violations.begin(), violations.end(), [&](const Violation& one) {
+    return !is_stuck(one) || leaves_orphan(mechanism_of(run, one));
   });
-  return is_common ? first : title_of(Check::stuck_lock);
+  return title_of(Check::stuck_lock, is_orphaned ? Mechanism::orphaned_key : Mechanism::unknown);
 }
 
 std::string conclusion_of(const Trace& trace, const History& history, std::span<const Violation> violations) {

@@ -1,14 +1,89 @@
-// The short reason that opens a cause. It states the mechanism, and leaves the harm to the steps.
-#include <fmt/format.h>
+// The names of mechanisms, and the short reason that each gives a cause.
+#include <iterator>
 
-#include "lab/analysis/cause/step_parts.hpp"
+#include "lab/analysis/cause/mechanism.hpp"
 #include "sim/check/conclusion.hpp"
 
-namespace lockstep::exports {
-namespace {
+namespace lockstep {
 
-/// `is_wait`: the violation is one of liveness. `is_token`: it is about the order of fencing tokens.
-std::string_view general_reason(Mechanism mechanism, bool is_wait, bool is_token) {
+std::string_view name_of(Mechanism mechanism) {
+  static constexpr std::string_view names[] = {
+      "unknown",
+      "paused_past_expiry",
+      "slowed_past_expiry",
+      "work_outlasted_lease",
+      "expired_when_granted",
+      "slow_store",
+      "renewal_cut_off",
+      "renewal_unanswered",
+      "client_clock",
+      "server_clock",
+      "lease_overestimated",
+      "session_ended",
+      "lost_in_restart",
+      "evicted",
+      "deleted_by_operator",
+      "failover",
+      "foreign_delete",
+      "foreign_overwrite",
+      "foreign_renewal",
+      "late_release",
+      "disjoint_quorums",
+      "granted_while_held",
+      "without_lock",
+      "delayed_write",
+      "unprotected_access",
+      "unordered_tokens",
+      "crashed_holder",
+      "paused_client",
+      "lost_reply",
+      "lost_release",
+      "late_request",
+      "key_restored",
+      "orphaned_key",
+      "servers_unavailable",
+      "waiter_cut_off",
+      "requests_refused",
+      "no_retry",
+      "held_too_long",
+      "overtaken",
+      "lock_order",
+      "not_reentrant",
+      "rerun_after_release",
+      "job_skipped",
+      "job_unfinished",
+      "job_not_started",
+      "raft_state_lost",
+      "raft_double_vote",
+      "raft_minority_leader",
+      "raft_stale_leader",
+      "raft_log_conflict",
+      "lost_wakeup",
+      "livelock",
+      "hung_request",
+      "hung_release",
+      "discarded_grant",
+      "self_blocked",
+      "non_atomic_token",
+      "uncaught_exception",
+      "permits_exhausted",
+  };
+  static_assert(std::size(names) == mechanism_count);
+  return names[static_cast<std::size_t>(mechanism)];
+}
+
+bool leaves_orphan(Mechanism mechanism) {
+  return mechanism == Mechanism::crashed_holder || mechanism == Mechanism::lost_reply ||
+         mechanism == Mechanism::lost_release || mechanism == Mechanism::late_request ||
+         mechanism == Mechanism::key_restored || mechanism == Mechanism::orphaned_key;
+}
+
+std::string_view title_of(Check check, Mechanism mechanism) {
+  return check == Check::stuck_lock && leaves_orphan(mechanism) ? "lock unavailable (orphaned)" : title_of(check);
+}
+
+std::string_view reason_for(Mechanism mechanism, Check check) {
+  const bool is_wait = is_liveness(check), is_token = check == Check::token_order;
   using enum Mechanism;
   switch (mechanism) {
     case paused_past_expiry:
@@ -24,7 +99,7 @@ std::string_view general_reason(Mechanism mechanism, bool is_wait, bool is_token
     case renewal_cut_off:
       return "A network fault kept the holder from renewing, and it went on working";
     case renewal_unanswered:
-      return "The servers did not renew the lease in time, and the holder went on working";
+      return "The lease was not renewed in time, and the holder went on working";
     case client_clock:
       return "A client's clock was wrong, and the lease depends on that clock";
     case server_clock:
@@ -51,7 +126,7 @@ std::string_view general_reason(Mechanism mechanism, bool is_wait, bool is_token
     case foreign_overwrite:
       return "A client overwrote another client's key";
     case foreign_renewal:
-      return "A client renewed another client's key";
+      return "A client changed the TTL of another client's key";
     case late_release:
       return "The holder's own request deleted its key while it still relied on it";
     case disjoint_quorums:
@@ -89,13 +164,13 @@ std::string_view general_reason(Mechanism mechanism, bool is_wait, bool is_token
     case requests_refused:
       return "Attempts were refused although the lock had no holder";
     case no_retry:
-      return "The clients that wanted the lock did not retry in time";
+      return "The clients that wanted the lock sent no request for it in time";
     case held_too_long:
       return "Another client held the lock for much of the wait";
     case overtaken:
       return "Other clients acquired the lock ahead of the one that waited";
     case lost_wakeup:
-      return "A waiting client was not woken when it could have had the lock";
+      return "A client went on waiting when it could have had the lock";
     case livelock:
       return "The clients kept splitting the votes, so none won a majority";
     case hung_request:
@@ -139,25 +214,4 @@ std::string_view general_reason(Mechanism mechanism, bool is_wait, bool is_token
   return "";
 }
 
-}  // namespace
-
-std::string reason_for(const CauseIndex& run, const Violation& violation, const Cause& cause) {
-  std::string reason(
-      general_reason(cause.mechanism, is_liveness(violation.check), violation.check == Check::token_order));
-  if (reason.empty()) return reason;
-  const Hold* hold = violation.clients.empty()
-                         ? nullptr
-                         : run.last_attempt(violation.clients.front(), violation.resource, violation.at);
-  if (hold == nullptr) return reason + '.';
-  if (const std::int64_t nodes = run.nodes_asked(*hold); nodes > 1 && cause.mechanism == Mechanism::servers_unavailable)
-    reason += fmt::format(": a majority of {} is {}", nodes, nodes / 2 + 1);
-  if (cause.mechanism == Mechanism::lost_in_restart && !is_liveness(violation.check))
-    for (const KeyLease* key : run.keys_of(*hold, violation.at)) {
-      const auto renewal = std::upper_bound(hold->extended.begin(), hold->extended.end(), key->life.end + 100ms);
-      if (key->end == KeyLease::End::lost && renewal != hold->extended.end() && *renewal < violation.at)
-        return reason + ", and renewal did not restore it.";
-    }
-  return reason + '.';
-}
-
-}  // namespace lockstep::exports
+}  // namespace lockstep

@@ -9,31 +9,18 @@
 
 namespace lockstep::analysis {
 
-std::optional<Cause> cause_by_breach(Cause cause, const Breach& breach, const Run& run) {
+bool has_led_to_failure(const Breach& breach, const Run& run) {
   // These breaches are the violation itself, or a clock step, whose part has been tested.
   if (breach.obligation == Obligation::no_crash || breach.obligation == Obligation::fencing ||
       run.trace.facts()[breach.fact].kind == FactKind::wall_clock_set)
-    return std::nullopt;
+    return false;
   const std::vector<Failure> failures = failures_in(run);
-  if (failures.empty() || is_liveness(failures.front().check) || !is_damage_of(breach, failures.front(), run))
-    return std::nullopt;
-  cause.evidence.push_back({.pattern = "{detail}",
-                            .who = run.trace.facts()[breach.fact].process,
-                            .at = run.trace.facts()[breach.fact].at,
-                            .detail = breach.what,
-                            .kind = Evidence::Kind::breach,
-                            .event = run.trace.facts()[breach.fact].kind});
-  return cause;
+  return !failures.empty() && !is_liveness(failures.front().check) && is_damage_of(breach, failures.front(), run);
 }
 
 std::optional<Breach> breach_of_script(const Scenario& scenario, const Run& run) {
   if (!run.trace.observed().everything() || lua_source_of(scenario.algorithm) == nullptr) return std::nullopt;
   return first_breach(contract_of(scenario), scenario, run);
-}
-
-Cause with_breach_of_script(const Cause& cause, const Scenario& scenario, const Run& run) {
-  const std::optional<Breach> breach = breach_of_script(scenario, run);
-  return breach ? cause_by_breach(cause, *breach, run).value_or(cause) : cause;
 }
 
 Verdict verdict_with_breach(const Scenario& scenario, const Run& run) {

@@ -298,8 +298,9 @@ void LockJudge::judge_failed_renewal(Call& call, const Fact& fact) {
   const bool is_gone = follows_key() && keys_.backed_until(call.client, call.began) <= fact.at;
   const std::string_view client = hearing_.name_of(call.client);
   if (conditions_.is_faultless() && is_valid(call) && !is_gone && hearing_.last_doubt[call.client.value] < call.claimed)
-    hearing_.blame(Obligation::renewal, last_request(call),
-                   fmt::format("{}'s renewal failed at {} without any fault", client, hearing_.cite_present()));
+    hearing_.blame(
+        Obligation::renewal, last_request(call),
+        fmt::format("{}'s renewal failed at {}, although the lock was still its own", client, hearing_.cite_present()));
   const std::size_t request = last_request(call);
   if (fact.outcome != Outcome::no && is_gone && contract_.is_on_redis && contract_.loss_signal && request != no_fact &&
       request > call.claimed && hearing_.last_doubt[call.client.value] < call.claimed &&

@@ -94,6 +94,7 @@ bool Conditions::is_changed_by(const Fact& fact) const {
     case key_lost:
     case key_evicted:
     case data_loaded:
+    case cancelled:
       return true;
     case role_changed:
     case elected:
@@ -101,7 +102,9 @@ bool Conditions::is_changed_by(const Fact& fact) const {
     case key_deleted:
       return is_by_operator(fact);
     default:
-      return false;
+      // Without a fault, only its idle timeout makes a database end a session, and no lock can prevent that.
+      return is_faultless() && words_of(fact.kind).is_turn && words_of(fact.kind).mark == FactMark::cut_off &&
+             service_words_of(trace_)->expiry == RecordExpiry::kept;
   }
 }
 
@@ -144,6 +147,9 @@ void Conditions::apply(const Fact& fact) {
     case slow_command_began:
     case slow_command_ended:
       set({slow_command_began, who, {}, 0}, fact.kind == slow_command_began, now_);
+      break;
+    case cancelled:
+      calm_since_ = std::max(calm_since_, now_);
       break;
     case slowed:
       set({slowed, who, {}, 0}, fact.value != 1000, now_);

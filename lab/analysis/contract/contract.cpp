@@ -40,6 +40,14 @@ bool has_one_kind_of_lock(const Scenario& scenario) {
   });
 }
 
+/// No lock can keep apart two clients that it takes for one owner.
+bool has_distinct_owners(const Scenario& scenario) {
+  std::set<std::string_view> owners;
+  return std::all_of(scenario.clients.begin(), scenario.clients.end(), [&owners](const ClientSpec& client) {
+    return client.owner_id == OwnerId::task || client.process.empty() || owners.insert(client.process).second;
+  });
+}
+
 bool is_key_write(const Fact& fact) { return fact.kind == FactKind::key_set || fact.kind == FactKind::key_retimed; }
 
 /// Fills a contract, one probe after the other. A probe that ends in an error shows nothing; the search meets it again.
@@ -53,7 +61,8 @@ class Prober {
         terms_(row_.terms) {}
 
   Contract learn() {
-    contract_.applies = !row_.is_latch && !row_.is_election && !row_.grants_once && has_one_kind_of_lock(scenario_);
+    contract_.applies = !row_.is_latch && !row_.is_election && !row_.grants_once && has_one_kind_of_lock(scenario_) &&
+                        has_distinct_owners(scenario_);
     contract_.ttl = row_.uses("ttl") && lock_.ttl != LockOptions::no_ttl ? std::min<Duration>(lock_.ttl, 24h) : 10s;
     contract_.is_on_redis = row_.service == "redis";
     for (const ClientSpec& client : scenario_.clients)
@@ -158,8 +167,14 @@ class Prober {
     const auto deletes = [&first](const Fact& fact) {
       return fact.kind == FactKind::key_deleted && fact.resource == first.resource;
     };
+    const auto changes = [&](const Fact& fact) {
+      return fact.resource == first.resource && (deletes(fact) || is_key_write(fact));
+    };
+    const std::span<const Fact> later = trace.facts().subspan(first.granted.fact);
+    const bool keeps_others_out =
+        turns.history.beliefs().size() == 1 && first.released && std::none_of(later.begin(), later.end(), changes);
     // A key without a TTL may stay, and hold a value that says "free".
-    if (last_write->value != no_deadline ||
+    if (last_write->value != no_deadline || keeps_others_out ||
         (turns.history.beliefs().size() == 2 && std::any_of(trace.facts().begin(), trace.facts().end(), deletes) &&
          !outlives_crashed_holder()))
       contract_.key = Contract::Key::on_each_node;
@@ -230,8 +245,9 @@ class Prober {
     const bool is_certain =
         !is_users && !(row_.stays_alive && contract_.is_on_redis);  // there an option may turn it off
     contract_.renews = terms_.renews ? *terms_.renews : is_certain ? row_.stays_alive : renews_while_held();
+    contract_.needs_no_ttl = lua_source_of(lock_) != nullptr && lock_.ttl == LockOptions::no_ttl;
     // An adapter gives a lease with an abort signal no end.
-    contract_.may_be_endless = contract_.renews || lua_source_of(lock_) == nullptr;
+    contract_.may_be_endless = contract_.renews || contract_.needs_no_ttl || lua_source_of(lock_) == nullptr;
     contract_.loss_signal = terms_.loss_signal.value_or(row_.loss_signal != LossSignal::never);
   }
 

@@ -23,6 +23,7 @@ struct Contract {
   bool is_on_redis = false;
   bool states_validity = false;  ///< of every lease; otherwise the trace says of which
   bool may_be_endless = false;   ///< a lease may have no end, since its loss is signalled
+  bool needs_no_ttl = false;     ///< the scenario tells a script to keep its keys forever
   bool may_linger = false;       ///< a release keeps the key for a minimum time, on purpose
   Key key = Key::none;
   std::string lock_name, key_name;  ///< a lock of the scenario, and its key

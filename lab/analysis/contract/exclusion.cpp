@@ -115,10 +115,23 @@ void LockJudge::judge_exclusion(const Call& call) {
     return hearing_.blame(Obligation::exclusion, hearing_.command_behind(deletion), std::move(what));
   }
   const std::size_t expiry = contract_.is_on_redis ? expiry_since(hearing_, first_claim) : no_fact;
-  if (expiry != no_fact)
-    what += fmt::format(
-        "; {} had found the key \"{}\" expired at {}", hearing_.name_of(hearing_.run.trace.facts()[expiry].process),
-        hearing_.run.trace.key_name(hearing_.run.trace.facts()[expiry].resource), hearing_.cite(expiry));
+  if (expiry != no_fact) {
+    const Trace& trace = hearing_.run.trace;
+    const Fact& end = trace.facts()[expiry];
+    hearing_.cite(expiry);
+    what +=
+        fmt::format("; the key \"{}\" had expired on {}", trace.key_name(end.resource), hearing_.name_of(end.process));
+    std::size_t timed = expiry - 1;
+    while (timed > 0 &&
+           (trace.facts()[timed].process != end.process || trace.facts()[timed].resource != end.resource ||
+            (trace.facts()[timed].kind != FactKind::key_set && trace.facts()[timed].kind != FactKind::key_retimed)))
+      --timed;
+    if (const ProcessId setter = trace.facts()[timed].peer;
+        setter != earlier->client && hearing_.command_behind(timed) != no_fact) {
+      what += fmt::format(", by the TTL that {} had set at {}", hearing_.name_of(setter), hearing_.cite(timed));
+      return hearing_.blame(Obligation::exclusion, hearing_.command_behind(timed), std::move(what));
+    }
+  }
   // While those holders left no room, a release had none to make.
   const std::size_t release = release_since(full_since);
   if (release != no_fact)

@@ -89,6 +89,7 @@ class RunJudge {
       for (const auto& entry : locks_) judge_of(entry.first).let_time_pass();
       for (const auto& entry : locks_) judge_of(entry.first).on_fault(fact);
       if (fact.kind == FactKind::message_sent) note_doubt(fact.peer, fact.process);
+      if (fact.kind == FactKind::cancelled) hearing_.last_doubt[fact.process.value] = hearing_.index;
       conditions.apply(fact);
     }
     if (fact.kind == FactKind::message_delivered && !hearing_.awaited.empty())
@@ -184,7 +185,7 @@ class RunJudge {
       const auto found = keys.present().find(node);
       if (found == keys.present().end()) continue;
       const LockKey& key = *found->second;
-      if (key.is_copy || key.life / ttls_max <= hearing_.contract.ttl) continue;
+      if (key.is_copy || hearing_.contract.needs_no_ttl || key.life / ttls_max <= hearing_.contract.ttl) continue;
       hearing_.blame(
           Obligation::expiry, key.written_by,
           fmt::format("{}'s key on {} {} at {}", hearing_.name_of(key.owner), hearing_.name_of(node),

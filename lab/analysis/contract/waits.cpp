@@ -135,9 +135,8 @@ void LockJudge::judge_holder(const Call& call) {
       if (other.client == call.client && other.released && other.released.fact > call.claimed &&
           other.released.fact < hearing_.index && other.released.at < lapse)
         hearing_.cite(other.released.fact);
-    return hearing_.blame(
-        Obligation::renewal, request(),
-        fmt::format("{}'s lease, {}, expired without any fault, although the lock renews", client, cite_claim(call)));
+    return hearing_.blame(Obligation::renewal, request(),
+                          fmt::format("{}'s lease, {}, expired, although the lock renews", client, cite_claim(call)));
   }
   Overdue wait{std::max(lapse, call.since), contract_.ttl};
   if (hearing_.breach || !contract_.loss_signal || hearing_.now - wait.since <= wait.limit) return;
@@ -196,8 +195,12 @@ void LockJudge::judge_waiter(const Call& call) {
     return hearing_.blame(Obligation::availability, hangs ? open : last_request(call), std::move(what));
   }
   hearing_.cite(key->created);
-  what += fmt::format("; {} had a key, although its {} had returned at {}", hearing_.name_of(key->owner),
-                      done->second.was_refused ? "refused acquire" : "release", hearing_.cite(done->second.fact));
+  const bool was_cancelled = hearing_.run.trace.facts()[done->second.fact - 1].kind == FactKind::cancelled;
+  what += fmt::format("; {} had a key, although its {} had {} at {}", hearing_.name_of(key->owner),
+                      !done->second.was_refused ? "release"
+                      : was_cancelled           ? "acquire"
+                                                : "refused acquire",
+                      was_cancelled ? "been cancelled" : "returned", hearing_.cite(done->second.fact));
   hearing_.blame(Obligation::availability, key->created_by, std::move(what));
 }
 

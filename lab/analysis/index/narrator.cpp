@@ -365,6 +365,12 @@ std::string Narrator::phrase(std::size_t index) const {
       if (fact.kind == FactKind::released && fact.outcome == Outcome::no && has_failed_request(trace_, index))
         return fmt::format("ends its release of {} without success", trace_.name_of(fact.resource));
       return lock_phrase(fact);
+    case FactKind::cancelled: {
+      const auto call = static_cast<LockCallKind>(fact.value);
+      if (call == LockCallKind::none) return "is cancelled";
+      const char* const verb = call == LockCallKind::acquire ? "acquires" : call == LockCallKind::renewal ? "renews" : "releases";
+      return fmt::format("is cancelled while it {} {}", verb, trace_.name_of(fact.resource));
+    }
     case FactKind::store_read:
     case FactKind::store_written:
     case FactKind::store_rejected:

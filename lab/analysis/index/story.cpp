@@ -169,6 +169,7 @@ class Teller {
       case FactKind::entered_without_lock:
       case FactKind::left_without_lock:
       case FactKind::write_started:
+      case FactKind::cancelled:
       case FactKind::job_due:
       case FactKind::job_begun:
       case FactKind::job_ended:
@@ -341,12 +342,13 @@ class Teller {
   };
 
   /// When the key is gone by the node's own clock if nothing else happens.
-  TrueTime expiry_of(ProcessId node, const OpenKey& key) const {
+  TrueTime expiry_of(ProcessId node, const OpenKey& key) {
     if (key.deadline == no_deadline) return TrueTime::max();
     // Redis compares whole milliseconds, and in the very millisecond of its deadline a key still exists.
     const TrueTime due = KeyDeadline{node, story_.keys[key.index].resource, Duration(key.deadline) + 1ms, key.timed_at}
         .in_true_time(trace_, story_, ttl_clock_);
-    // Nothing expires on a server that is down.
+    story_.keys[key.index].due = due;
+    // A server that is down keeps the key until it restarts.
     const auto crashes = crashes_.find(node);
     if (crashes == crashes_.end()) return due;
     const auto next = std::partition_point(crashes->second.begin(), crashes->second.end(),
@@ -355,8 +357,6 @@ class Teller {
   }
 
   void take_key_set(const Fact& fact, std::size_t index) {
-    // Not what a library keeps beside its locks, or a counter of tokens. An application test records only locks' keys.
-    if (!history_.is_lock(fact.resource) && fact.operation != application::op::command) return;
     const KeyPlace place{fact.process, fact.resource};
     // Only a live key is overwritten; one past its deadline ended by itself before.
     if (open_keys_.count(place) != 0)
@@ -368,9 +368,17 @@ class Teller {
     if (const auto source = open_keys_.find({fact.peer, fact.resource});
         source != open_keys_.end() && story_.keys[source->second.index].token == fact.token)
       key.owner = story_.keys[source->second.index].owner;
-    for (std::size_t i = story_.keys.size(); !key.owner && i-- > 0;)
-      if (story_.keys[i].token == fact.token && story_.keys[i].resource == fact.resource)
-        key.owner = story_.keys[i].owner;
+    const auto [earlier, is_first] = last_with_value_.try_emplace({fact.resource, fact.token});
+    const KeyLease* const same = is_first ? nullptr : &story_.keys[earlier->second];
+    earlier->second = story_.keys.size();
+    if (!key.owner && same != nullptr) key.owner = same->owner;
+    const bool is_of_client = fact.peer && trace_.role_of(fact.peer) == Role::client;
+    key.acquisition = fact.acquisition || is_of_client || same == nullptr ? fact.acquisition : same->acquisition;
+    const Acquisition* const call = history_.find(key.acquisition);
+    key.client = is_of_client ? fact.peer : call != nullptr ? call->client : same != nullptr ? same->client : ProcessId();
+    // An application test records only the keys of locks.
+    const bool is_lock = history_.is_lock(fact.resource) || fact.operation == application::op::command;
+    key.lock = is_lock ? fact.resource : call != nullptr ? call->resource : Resource();
     key.resource = fact.resource;
     key.token = fact.token;
     key.life = {fact.at, TrueTime::max()};
@@ -508,6 +516,9 @@ class Teller {
       key.life.end = std::min(expiry, end);
       key.end = expiry <= end ? KeyLease::End::expired : KeyLease::End::alive;
     }
+    const auto others = std::stable_partition(story_.keys.begin(), story_.keys.end(), [](const KeyLease& key) { return key.lock == key.resource; });
+    story_.other_keys.assign(std::make_move_iterator(others), std::make_move_iterator(story_.keys.end()));
+    story_.keys.erase(others, story_.keys.end());
     for (Exchange& request : story_.exchanges)
       if (request.life.end == TrueTime::max()) request.life.end = end;
     for (Cut& cut : story_.cuts) std::sort(cut.links.begin(), cut.links.end());
@@ -581,6 +592,7 @@ class Teller {
   std::map<OpenCut, TrueTime> open_cuts_;
   std::map<Cut::Link, OpenChange> open_changes_;
   std::map<KeyPlace, OpenKey> open_keys_;
+  std::map<std::pair<Resource, std::uint64_t>, std::size_t> last_with_value_;  // index into Story::keys
 };
 
 }  // namespace

@@ -60,6 +60,10 @@ struct KeyLease {
   std::size_t fact = 0;  ///< that set it
   ProcessId ended_by{};  ///< who deleted or overwrote it, or the node to which it moved; none when time did
   std::vector<TrueTime> retimed;
+  AcquisitionId acquisition{};  ///< for which it was set, also of a copy; none if the trace does not say
+  ProcessId client{};           ///< likewise
+  Resource lock{};              ///< that it belongs to, whatever its own name
+  TrueTime due = TrueTime::max();  ///< of one that has expired: its deadline, which precedes its end if its server was down
 };
 
 /// One message on its way: a request or a reply.
@@ -136,6 +140,11 @@ struct LinkChange {
   std::int64_t loss_ppb = 0;
 };
 
+/// One packet that the user has dropped.
+inline bool is_drop(const LinkChange& change) {
+  return change.loss_ppb >= 1'000'000'000 && !change.lasts && change.span.length() == Duration(1);
+}
+
 /// A jump of a clock.
 struct ClockStep {
   ProcessId process{};
@@ -190,7 +199,8 @@ struct Story {
   TrueTime end{};
   std::vector<Resource> locks;      ///< resources that somebody asked for, in order of declaration
   std::vector<Hold> holds;          ///< by time of asking
-  std::vector<KeyLease> keys;       ///< by begin
+  std::vector<KeyLease> keys;       ///< of locks, by begin
+  std::vector<KeyLease> other_keys;  ///< likewise those that clients keep beside them, such as a counter of tokens
   std::vector<Trip> trips;          ///< by time of sending
   std::vector<Exchange> exchanges;  ///< by time of sending
   std::vector<DiskMark> disk_marks;

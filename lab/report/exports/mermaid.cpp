@@ -303,6 +303,7 @@ class Diagram {
           note(fact.at, i, fact.process, pause_note(fact), Need::turn);
           break;
         case FactKind::crashed:
+        case FactKind::cancelled:
         case FactKind::restarted:
         case FactKind::memory_lost:
         case FactKind::slow_command_began:
@@ -350,7 +351,12 @@ class Diagram {
       for (const std::size_t i : facts) where.push_back(trace_.facts()[i].process);
       const Fact& first = trace_.facts()[facts.front()];
       const std::string words = fmt::format("{} has expired", trace_.name_of(key.first));
-      note(first.at, facts.front(), first.process,
+      const auto lease = std::find_if(story_.keys.rbegin(), story_.keys.rend(), [&first](const KeyLease& one) {
+        return one.node == first.process && one.resource == first.resource && one.token == first.token &&
+               one.end == KeyLease::End::expired && one.life.end <= first.at;
+      });
+      // At its deadline, whenever the server notices.
+      note(lease == story_.keys.rend() ? first.at : lease->life.end, facts.front(), first.process,
            facts.size() == 1 ? words : fmt::format("{}, then on {}", words, names_of(trace_, std::span(where).subspan(1))),
            Need::grant);
     }

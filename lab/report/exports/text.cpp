@@ -36,8 +36,9 @@ std::string export_text(const ExportInput& input) {
   if (!input.cause.empty()) {
     out += fmt::format("cause: {}.\n", input.cause);
   } else if (const std::optional<std::size_t> headline = headline_violation(input.violations); headline && trace.observed().everything()) {
-    const Cause cause = cause_of(trace, Story(trace, input.history), input.violations[*headline]);
-    if (cause.mechanism != Mechanism::unknown) out += fmt::format("cause: {}.\n", describe(trace, cause));
+    const Story story(trace, input.history);
+    const account::Account run(trace, input.history, story, input.violations, {});
+    if (const Cause cause = cause_of(run, input.violations[*headline]); cause.steps.size() > 1) out += fmt::format("cause: {}.\n", describe(cause));
   }
   for (const Repeated& repeated : told_once(input.violations)) {
     const Violation& violation = input.violations[repeated.first];

@@ -6,7 +6,8 @@
 #include <map>
 #include <set>
 
-#include "lab/analysis/index/wording.hpp"
+#include "lab/analysis/account/vocabulary.hpp"
+#include "lab/analysis/cause/history.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/trace/abbreviated.hpp"
 #include "sim/trace/application_facts.hpp"
@@ -14,61 +15,77 @@
 namespace lockstep::picture {
 namespace {
 
+using account::Entry;
+using account::EntryKind;
+
 class CalloutFinder {
  public:
-  CalloutFinder(const Run& run, const exports::Story& story, const Violation* headline, const Cause* cause)
-      : run_(run), trace_(run.trace), story_(story), headline_(headline) {
-    if (!trace_.observed().everything())  // no cause says whose faults matter
-      for (std::uint32_t id = 1; id <= trace_.processes().size(); ++id) named_.insert(ProcessId(id));
-    if (cause == nullptr) return;
-    for (const Evidence& evidence : cause->evidence) {
-      if (evidence.kind == Evidence::Kind::context) continue;
-      named_.insert({evidence.who, evidence.whom});
-      named_.insert(evidence.group.begin(), evidence.group.end());
-      if (evidence.fact) named_.insert({evidence.fact->process, evidence.fact->peer});
-    }
-  }
+  CalloutFinder(const account::Account& run, const Violation* headline)
+      : run_(run), trace_(run.trace), story_(run.story), headline_(headline) {}
 
-  std::vector<Callout> find() {
-    find_conditions();
-    find_clocks();
-    find_server_events();
-    constexpr std::size_t faults_max = 8, faults_without_violation_max = 3;
-    if (headline_ != nullptr || fault_count_ <= faults_without_violation_max)
-      for (auto& [what, fault] : faults_)
-        if (found_.size() < faults_max) found_.push_back(std::move(fault));
+  std::vector<Callout> find(const Cause& cause) && {
+    cause.steps.empty() ? add_faults() : add_steps(cause);
     if (trace_.observed().program_steps()) {
       add_application_steps();
       return std::move(found_);
     }
-    add_writes();
+    add_harm();
     if (headline_ != nullptr && (headline_->check == Check::stuck_lock || headline_->check == Check::starvation))
       add_waiter();
     if (headline_ != nullptr && headline_->check == Check::deadlock) add_waits();
     if (headline_ == nullptr || headline_->check == Check::raft_safety) add_votes();
     if (headline_ == nullptr) add_wake_ups();
+    if (cause.steps.empty()) add_rejected_attempts();
     return std::move(found_);
   }
 
  private:
-  static std::string length(Duration duration) { return exports::short_length(std::chrono::abs(duration)); }
+  static constexpr std::size_t faults_max = 8;
 
-  /// Of each kind and process the last one counts that began before the violation did, or else the first during it.
-  void add_fault(ProcessId process, TimeSpan span, const std::string& keyword, std::string words) {
-    ++fault_count_;
-    if (headline_ != nullptr && (!named_.contains(process) || span.begin > headline_->at + headline_->lasted)) return;
-    const std::pair key(process, keyword);
-    if (faults_.contains(key) && (headline_ == nullptr || span.begin > headline_->at)) return;
-    faults_[key] = {process, span, std::move(words), keyword};
+  void add(const Entry& entry, Callout::Tone tone) {
+    if (std::any_of(found_.begin(), found_.end(), [&](const Callout& one) { return one.fact == entry.fact; })) return;
+    const account::Step step = entry.is_access() ? step_of_event(run_, entry.fact) : step_of(run_, {&entry});
+    const bool is_bar = entry.is_fault() && !entry.is_clock_fault();
+    found_.push_back({place_of(run_, step),
+                      is_bar ? span_of(run_, entry) : TimeSpan{entry.at, entry.at},
+                      label_of(run_, step),
+                      tone,
+                      {},
+                      entry.fact});
   }
 
-  /// Of the lock that the picture is about; none: the server has no such key.
-  ProcessId owner_of_key_on(ProcessId server, TrueTime at) const {
-    for (const exports::KeyLease& key : story_.keys)
-      if (headline_ != nullptr && key.node == server && key.resource == headline_->resource && key.life.begin <= at &&
-          at <= key.life.end && named_.contains(key.owner))
-        return key.owner;
-    return {};
+  /// What no bar shows by itself. A fault of links has a band of its own.
+  static bool is_remarkable(const Entry& entry) {
+    if (entry.is_fault()) return bool(entry.subject);
+    if (entry.kind == EntryKind::request)
+      return std::any_of(entry.changes.begin(), entry.changes.end(), [&entry](const account::KeyChange& one) {
+        return one.owner && one.owner != entry.subject &&
+               (one.kind == account::KeyChange::Kind::deleted || one.shortens_ttl());
+      });
+    return entry.kind == EntryKind::promotion || entry.has(account::KeyChange::Kind::lost) ||
+           entry.has(account::KeyChange::Kind::evicted) ||
+           (entry.has(account::KeyChange::Kind::deleted) && !entry.is_copy());
+  }
+
+  void add_steps(const Cause& cause) {
+    for (const CauseStep& step : cause.steps)
+      for (const std::size_t index : step.entries)
+        if (const Entry& entry = run_.entries()[index]; is_remarkable(entry) && found_.size() < faults_max) {
+          add(entry, Callout::Tone::fault);
+          if (!entry.is_fault()) break;  // one lane tells it, whichever servers it happened on
+        }
+  }
+
+  /// Without a cause: the last ones before the violation, or else all, if they are few.
+  void add_faults() {
+    constexpr std::size_t few = 3;
+    account::Selection faults;
+    for (const Entry& entry : run_.entries())
+      if (is_remarkable(entry) && (headline_ == nullptr || entry.at <= headline_->at + headline_->lasted))
+        faults.push_back(&entry);
+    if (headline_ == nullptr && faults.size() > few) return;
+    for (const Entry* const entry : std::span(faults).last(std::min(faults.size(), faults_max)))
+      add(*entry, Callout::Tone::fault);
   }
 
   /// Whom a liveness violation keeps waiting.
@@ -79,65 +96,11 @@ class CalloutFinder {
           wait.end < headline_->at + headline_->lasted)
         continue;
       const TrueTime middle = headline_->at + headline_->lasted / 3;
-      found_.push_back(
-          {hold.client, {middle, middle}, "waits for " + length(wait.length()), "", Callout::Tone::violation});
+      found_.push_back({hold.client,
+                        {middle, middle},
+                        "waits for " + account::length_text(wait.length()),
+                        Callout::Tone::violation});
       return;
-    }
-  }
-
-  void find_conditions() {
-    using Trouble = exports::Condition::Trouble;
-    for (const exports::Condition& one : story_.conditions) {
-      const std::string lasting = length(one.span.length());
-      if (one.kind == Trouble::stopped) add_fault(one.process, one.span, "paused", "paused for " + lasting);
-      if (one.kind == Trouble::suspended) add_fault(one.process, one.span, "suspended", "suspended for " + lasting);
-      if (one.kind == Trouble::occupied) add_fault(one.process, one.span, "slow", "slow command");
-      if (one.kind == Trouble::slowed)
-        add_fault(one.process, one.span, "slower", exports::times_words(one.factor) + "x slower");
-      if (one.kind == Trouble::crashed && one.lost_memory && trace_.role_of(one.process) == Role::node)
-        add_fault(one.process, one.span, "empty", "down; restarts empty");
-      else if (const ProcessId owner =
-                   one.kind == Trouble::crashed ? owner_of_key_on(one.process, one.span.begin) : ProcessId())
-        add_fault(one.process, one.span, "down with", fmt::format("down with {}'s key", trace_.name_of(owner)));
-      else if (one.kind == Trouble::crashed)
-        add_fault(one.process, one.span, "down", "down");
-    }
-  }
-
-  void find_clocks() {
-    for (const exports::ClockStep& step : story_.clock_steps)
-      add_fault(step.process, {step.at, step.at}, "clock",
-                fmt::format("clock jumps {}{}", step.by < Duration(0) ? "-" : "+", length(step.by)));
-    for (const exports::ClockOffset& offset : story_.clock_offsets)
-      add_fault(offset.process, {offset.at, story_.end}, "clock",
-                fmt::format("clock {} {}", length(offset.by), offset.by < Duration(0) ? "behind" : "ahead"));
-    for (const exports::ClockRate& rate : story_.clock_rates)
-      if (rate.ppb != 0)
-        add_fault(rate.process, {rate.at, story_.end}, "clock", "clock runs " + exports::rate_words(rate.ppb));
-  }
-
-  void find_server_events() {
-    for (const Fact& fact : trace_.facts()) {
-      const TimeSpan now{fact.at, fact.at};
-      if (fact.kind == FactKind::role_changed && fact.value == 1 && fact.at > TrueTime())
-        add_fault(fact.process, now, "master", "promoted to master");
-      if (fact.kind != FactKind::key_evicted && fact.kind != FactKind::key_lost && !is_by_operator(fact)) continue;
-      if (std::find(story_.locks.begin(), story_.locks.end(), fact.resource) == story_.locks.end()) continue;
-      if (fact.kind == FactKind::key_evicted) add_fault(fact.process, now, "evict", "evicts the key");
-      if (is_by_operator(fact)) add_fault(fact.process, now, "delete", "an operator deletes the key");
-      if (fact.kind == FactKind::key_lost) add_fault(fact.process, now, "not on disk", "key not on disk");
-    }
-    for (const exports::KeyLease& key : story_.keys) {
-      const bool is_foreign = key.ended_by && key.ended_by != key.owner && trace_.role_of(key.ended_by) == Role::client;
-      if (headline_ != nullptr && is_foreign && named_.contains(key.ended_by) && named_.contains(key.owner) &&
-          key.end == exports::KeyLease::End::deleted && key.resource == headline_->resource &&
-          key.life.end <= headline_->at) {
-        // One lane tells it, whichever servers it happened on.
-        faults_[{ProcessId(), "delete"}] = {key.node,
-                                            {key.life.end, key.life.end},
-                                            fmt::format("{} deletes it", trace_.name_of(key.ended_by)),
-                                            "delete"};
-      }
     }
   }
 
@@ -146,9 +109,9 @@ class CalloutFinder {
     constexpr std::size_t labelled_max = 100;
     for (const Fact& fact : trace_.facts())
       if (fact.kind == application::fact::failure)
-        found_.push_back({fact.process, {fact.at, fact.at}, "fails", "fails", Callout::Tone::violation});
+        found_.push_back({fact.process, {fact.at, fact.at}, "fails", Callout::Tone::violation});
       else if (fact.kind == application::fact::fault)
-        found_.push_back({fact.process, {fact.at, fact.at}, trace_.payload(fact.value).text(), ""});
+        found_.push_back({fact.process, {fact.at, fact.at}, trace_.payload(fact.value).text()});
     for (const exports::Exchange& exchange :
          std::span(story_.exchanges).last(std::min(labelled_max, story_.exchanges.size()))) {
       const std::string request = trace_.payload(story_.trips[exchange.trip].value).text();
@@ -156,32 +119,23 @@ class CalloutFinder {
                         {exchange.life.begin, exchange.life.begin},
                         fmt::format("{} {}", exchange.message.value,
                                     abbreviated(request.substr(0, request.find_first_of(" (")), 16)),
-                        "",
                         Callout::Tone::plain});
     }
   }
 
-  void add_writes() {
-    const auto harmful = std::find_if(run_.violations.begin(), run_.violations.end(), [this](const Violation& one) {
-      return is_about_data(one.check) && trace_.facts()[one.fact].kind == FactKind::store_written;
-    });
-    if (harmful != run_.violations.end()) {
-      const Fact& write = trace_.facts()[harmful->fact];
-      const std::string harm(harm_done_at(harmful->fact, run_.violations));
-      found_.push_back({write.process,
-                        {write.at, write.at},
-                        fmt::format("{}: {}", trace_.name_of(write.peer), harm),
-                        harm,
-                        Callout::Tone::violation});
-      return;
-    }
-    for (const exports::StoreAccess& access : story_.accesses) {
-      if (access.accepted || headline_ == nullptr || access.at < headline_->at) continue;
-      found_.push_back({access.store,
-                        {access.at, access.at},
-                        fmt::format("rejects {}'s write", trace_.name_of(access.client)),
-                        access.fencing_token != 0 ? " < " : "reject",
-                        Callout::Tone::plain});
+  /// The first write that corrupts data, or else the first that is rejected, with the access that it loses to.
+  void add_harm() {
+    if (headline_ == nullptr) return;
+    for (const Violation& one : run_.violations)
+      if (is_about_data(one.check) && trace_.facts()[one.fact].kind == FactKind::store_written)
+        for (const Entry* const write : step_of_event(run_, one.fact).entries)
+          return add(*write, Callout::Tone::violation);
+    const Entry* accepted = nullptr;
+    for (const Entry& entry : run_.entries()) {
+      if (entry.kind == EntryKind::write || entry.kind == EntryKind::fence) accepted = &entry;
+      if (entry.kind != EntryKind::rejection || entry.at < headline_->at) continue;
+      add(entry, Callout::Tone::plain);
+      if (accepted != nullptr) add(*accepted, Callout::Tone::plain);
       return;
     }
   }
@@ -201,19 +155,28 @@ class CalloutFinder {
           found_.push_back({wait.client,
                             {at, at},
                             fmt::format("waits for {}", trace_.name_of(wait.resource)),
-                            "",
                             Callout::Tone::violation,
                             {hold.client}});
     }
   }
 
+  /// Each client's first one that a node had granted.
+  void add_rejected_attempts() {
+    constexpr std::size_t clients_max = 3;
+    std::set<ProcessId> clients;
+    for (const Entry& entry : run_.entries())
+      if (entry.decision != nullptr && !entry.decision->is_accepted && entry.decision->votes > 0 &&
+          clients.size() < clients_max && clients.insert(entry.subject).second)
+        found_.push_back(
+            {entry.subject, {entry.at, entry.at}, label_of(run_, step_of(run_, {&entry})), Callout::Tone::plain});
+  }
+
   void add_votes() {
     constexpr std::size_t votes_max = 12;
     std::size_t votes = 0;
-    for (const Fact& fact : trace_.facts())
-      if (fact.kind == FactKind::vote_granted && fact.peer != fact.process && fact.at > TrueTime() &&
-          ++votes <= votes_max)
-        found_.push_back({fact.process, {fact.at, fact.at}, "vote", "vote", Callout::Tone::plain, {fact.peer}});
+    for (const Entry* const vote : run_.of_world())
+      if (vote->kind == EntryKind::vote && vote->at > TrueTime() && ++votes <= votes_max)
+        found_.push_back({vote->subject, {vote->at, vote->at}, "vote", Callout::Tone::plain, {vote->peer}});
   }
 
   /// A server answers many clients at once that have waited for long.
@@ -233,26 +196,22 @@ class CalloutFinder {
         found_.push_back({when.second,
                           {when.first, when.first},
                           fmt::format("wakes {}", clients.size()),
-                          "woke",
+
                           Callout::Tone::plain,
                           std::move(clients)});
   }
 
-  const Run& run_;
+  const account::Account& run_;
   const Trace& trace_;
   const exports::Story& story_;
   const Violation* headline_;
-  std::set<ProcessId> named_;  // by the cause
-  std::map<std::pair<ProcessId, std::string>, Callout> faults_;
-  std::size_t fault_count_ = 0;
   std::vector<Callout> found_;
 };
 
 }  // namespace
 
-std::vector<Callout> callouts_of(const Run& run, const exports::Story& story, std::optional<std::size_t> headline,
-                                 const std::optional<Cause>& cause) {
-  return CalloutFinder(run, story, headline ? &run.violations[*headline] : nullptr, cause ? &*cause : nullptr).find();
+std::vector<Callout> callouts_of(const account::Account& run, std::optional<std::size_t> headline, const Cause& cause) {
+  return CalloutFinder(run, headline ? &run.violations[*headline] : nullptr).find(cause);
 }
 
 }  // namespace lockstep::picture

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "lab/analysis/cause/cause.hpp"
-#include "lab/scenario/run.hpp"
 
 namespace lockstep::picture {
 
@@ -16,15 +15,13 @@ struct Callout {
   ProcessId process{};  ///< on whose lane it stands
   TimeSpan span;
   std::string words;
-  /// A label nearby that has this word already makes the callout needless; empty: none does.
-  std::string keyword;
   Tone tone = Tone::fault;
   /// Arrows lead to these: a vote, a wait, wake-ups. Such a callout is drawn only among lanes that are shown anyway.
-  std::vector<ProcessId> targets;
+  std::vector<ProcessId> targets{};
+  std::optional<std::size_t> fact{};  ///< its event
 };
 
 /// `headline`: the violation that the picture is about. The most important come first.
-std::vector<Callout> callouts_of(const Run& run, const exports::Story& story, std::optional<std::size_t> headline,
-                                 const std::optional<Cause>& cause);
+std::vector<Callout> callouts_of(const account::Account& run, std::optional<std::size_t> headline, const Cause& cause);
 
 }  // namespace lockstep::picture

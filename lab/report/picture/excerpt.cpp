@@ -100,7 +100,7 @@ Axis axis_of(const Recording& recording, Stretch stretch) {
     const Fact& last = recording.fact(recording.fact_at(TrueTime(Duration(at))));
     if (last.at.ns() != at || scene.band_with(last.message) == no_band) beats.push_back(at);
   }
-  for (const CauseStep& step : recording.steps.steps) beats.push_back(step.at.ns());
+  for (const CauseStep& step : recording.cause.steps) beats.push_back(step.at.ns());
   std::sort(beats.begin(), beats.end());
   return Axis(Scale::compressed, stretch.begin, stretch.end, beats, scene.typical_flight);
 }
@@ -211,7 +211,7 @@ class Folder {
   }
   /// A slide numbers no steps.
   bool has_step(std::size_t lane) const {
-    const std::vector<CauseStep>& steps = recording_.steps.steps;
+    const std::vector<CauseStep>& steps = recording_.cause.steps;
     return room_.lanes_always > 0 &&
            std::any_of(steps.begin(), steps.end(), [&](const CauseStep& one) { return one.process == scene_.lanes[lane].process; });
   }
@@ -220,8 +220,7 @@ class Folder {
   bool is_named(std::size_t lane) const {
     const ProcessId process = scene_.lanes[lane].process;
     if (has_step(lane)) return true;
-    return recording_.cause && std::any_of(recording_.cause->evidence.begin(), recording_.cause->evidence.end(),
-                                           [&](const Evidence& one) { return one.who == process || one.whom == process; });
+    return std::count(recording_.cause.processes.begin(), recording_.cause.processes.end(), process) > 0;
   }
   bool is_calm(std::size_t number) const {
     const Lane& lane = scene_.lanes[number];
@@ -411,6 +410,9 @@ Axis axis_from_afar(const Recording& recording, const Folding& folding, Stretch 
   const Axis compressed(Scale::compressed, stretch.begin, stretch.end, points, shortest, width);
   const Axis linear(Scale::linear, stretch.begin, stretch.end, points, shortest, width);
   if (!recording.headline) return compressed;
+  // A clock's drift adds up in the time in which nothing happens.
+  for (const CauseStep& step : recording.cause.steps)
+    if (!step.entries.empty() && recording.account.entries()[step.entries.front()].kind == account::EntryKind::clock_rate) return linear;
   // A long wait is no idle time to be compressed if it is the violation.
   const Violation& told = recording.run.violations[*recording.headline];
   const auto share_of = [&](const Axis& axis) {
@@ -422,7 +424,7 @@ Axis axis_from_afar(const Recording& recording, const Folding& folding, Stretch 
 
 /// The steps and the violation, with a margin.
 Stretch stretch_of_cause(const Recording& recording) {
-  const TimeSpan span = span_of(recording.steps, recording.run.violations[*recording.headline]);
+  const TimeSpan span = span_of(recording.cause, recording.run.violations[*recording.headline]);
   const std::int64_t margin = span.length().count() / 20 + 10 * recording.scene.typical_flight + 1;
   return {std::max<std::int64_t>(0, span.begin.ns() - margin), std::min(recording.scene.end, span.end.ns() + margin)};
 }
@@ -439,7 +441,7 @@ Stretch with_callouts(Stretch stretch, const Recording& recording) {
 
 }  // namespace
 
-TimeSpan span_of(const CauseSteps& cause, const Violation& violation) {
+TimeSpan span_of(const Cause& cause, const Violation& violation) {
   TimeSpan span{violation.at, violation.at + violation.lasted};
   for (const CauseStep& step : cause.steps) span = {std::min(span.begin, step.at), std::max(span.end, step.at)};
   return span;
@@ -458,7 +460,7 @@ Excerpt::Excerpt(const Recording& recording, Occasion occasion) {
                                                                      : stretch_of_headline(recording);
   Stretch stretch = short_one ? *short_one : choose_stretch(recording);
   if (is_slide) stretch = with_callouts(stretch, recording);
-  if (!is_slide && !recording.steps.steps.empty()) {
+  if (!is_slide && !recording.cause.steps.empty()) {
     const Stretch cause = stretch_of_cause(recording);
     stretch = scene.beats.size() > beats_max ? cause : Stretch{0, std::max(cause.end, scene.last_act)};
   }

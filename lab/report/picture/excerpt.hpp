@@ -15,7 +15,7 @@ namespace lockstep::picture {
 Folding folded_lanes(const Recording& recording);
 
 /// What a picture must show of a run to explain this violation.
-TimeSpan span_of(const CauseSteps& cause, const Violation& violation);
+TimeSpan span_of(const Cause& cause, const Violation& violation);
 
 struct Excerpt {
   explicit Excerpt(const Recording& recording, Occasion occasion = Occasion::page);

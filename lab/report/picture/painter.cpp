@@ -94,6 +94,7 @@ void Painter::paint() {
   std::vector<Written> above = std::exchange(later_, {});
   sheet_.clip(layout_.lanes);
   place_steps();
+  if (!in_.details) reserve_callouts();
   place_accesses();
   if (in_.messages && !in_.details) place_step_messages();
   if (in_.ghost != nullptr) paint_ghost();

@@ -9,6 +9,7 @@
 
 #include "lab/report/picture/lane_clock.hpp"
 #include "lab/report/picture/timeline.hpp"
+#include <map>
 
 namespace lockstep::picture {
 
@@ -58,7 +59,6 @@ class Painter {
   // marks.cpp
   void paint_marks(const Lane& lane, const LaneBox& box, float y);
   /// ", too late": what an accepted write did to the data; empty when it did no harm.
-  std::string harm_words(std::size_t fact) const;
   std::string mark_words(const Lane& lane, const Item& item) const;
   void paint_mark(MarkLook look, float x, float y, Colour colour, bool is_danger);
   // clocks.cpp
@@ -99,12 +99,13 @@ class Painter {
   void paint_steps();
   // labels.cpp
   /// Within the lane, with a line to `at`; false: there is no room.
-  bool label_near(Point at, const LaneBox& lane, const std::string& words, Colour colour);
+  bool label_near(Point at, const LaneBox& lane, const std::string& words, Colour colour, float left_min = 0);
   void place_accesses();
   void name_arrow(const Arrow& arrow, const std::string& words);
   void place_step_messages();
   bool is_labelled(std::size_t fact) const { return std::count(labelled_.begin(), labelled_.end(), fact) > 0; }
   // callouts.cpp
+  void reserve_callouts();
   void paint_callouts();
   /// Nothing if its lane is not on the screen.
   std::optional<float> middle_of_lane(ProcessId process) const;
@@ -220,6 +221,7 @@ class Painter {
   std::vector<StepMark> steps_;
   std::vector<const Arrow*> step_arrows_;
   std::vector<std::size_t> labelled_;  // facts that need no further label
+  std::map<std::size_t, Area> bar_labels_;  // by the fact that begins the bar
   mutable std::vector<std::optional<bool>> open_bands_;  // is_open() is asked for each of their messages
   std::vector<Area> bar_rows_;         // of the lanes on the screen
 };

@@ -7,9 +7,20 @@
 
 namespace lockstep::picture {
 
+/// A callout takes the place of its event's ordinary label. A bar keeps its own, if that fits.
+void Painter::reserve_callouts() {
+  for (const Callout& callout : in_.recording.callouts)
+    if (callout.fact && callout.span.is_empty() && in_.steps().empty()) labelled_.push_back(*callout.fact);
+}
+
 void Painter::paint_callouts() {
   std::vector<Area> kept;  // labels that no callout may displace
   for (const StepMark& step : steps_) kept.push_back(step.box);
+  for (const Callout& callout : in_.recording.callouts)
+    if (const std::optional<float> y = middle_of_lane(callout.process); y && callout.fact && callout.span.is_empty()) {
+      const float at = x(clock_of(*scene_.lane(callout.process)), callout.span.begin.ns());
+      kept.push_back(Area{at, *y, at, *y}.grown(em(0.3F)));  // nor cover the sign of another's event
+    }
   float last_arrow = -1e6F;
   for (const Callout& callout : in_.recording.callouts) {
     const std::optional<float> y = middle_of_lane(callout.process);
@@ -29,15 +40,8 @@ void Painter::paint_callouts() {
       last_arrow = at.x;
       if (callout.tone == Callout::Tone::violation && !in_.steps().empty()) continue;
     }
-    const LaneBox& box = layout_.boxes[scene_.lane_of[callout.process.value]];
-    const Area near{at.x - em(1.5F), box.top, std::max(at.x, end) + em(1.5F), box.bottom};
-    const auto said = std::find_if(later_.begin(), later_.end(), [&](const Written& label) {
-      return !callout.keyword.empty() && label.box.overlaps(near) &&
-             near.contains({at.x, (label.box.top + label.box.bottom) / 2}) &&
-             label.words.find(callout.keyword) != std::string::npos;
-    });
-    if (said != later_.end())
-      kept.push_back(said->box);
+    if (const auto said = bar_labels_.find(callout.fact.value_or(SIZE_MAX)); said != bar_labels_.end())
+      kept.push_back(said->second);
     else
       place_callout(callout, at, colour, kept);
   }

@@ -232,9 +232,9 @@ void Painter::paint_conditions(const Lane& lane, const LaneBox& box, float top, 
           }
         }
         sheet_.frame(bar, is_selected(item.fact) ? look_.accent : colour, em(0.08F), em(0.12F));
-        if (box.bottom - box.top > em(1.6F) && !is_labelled(item.fact))
-          label_bar(bar, {words + rest, words}, Face::small, look_.ink.faded(seen),
-                    look_.ground.faded(0.85));
+        if (box.bottom - box.top > em(1.6F) && !is_labelled(item.fact) &&
+            label_bar(bar, {words + rest, words}, Face::small, look_.ink.faded(seen), look_.ground.faded(0.85)))
+          bar_labels_[item.fact] = later_.back().box;
         hit(bar, Hit::Target::fact, item.fact);
       },
       [&](float x0, float x1, const Group& group) {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "lab/analysis/account/vocabulary.hpp"
 #include "lab/analysis/index/wording.hpp"
 #include "lab/report/picture/painter.hpp"
-#include "sim/services/list/words.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::picture {
@@ -14,33 +14,10 @@ namespace {
 
 /// More on the screen cannot each have a label with a line to its sign.
 constexpr std::size_t accesses_max = 24;
-/// So many requests or events around a step are searched, which keeps a frame's cost independent of the run's length.
+/// So many requests around a step are searched, which keeps a frame's cost independent of the run's length.
 constexpr std::ptrdiff_t searched_max = 500;
 
 using Requests = std::vector<const exports::Exchange*>;
-
-/// The request that is this event or led to it; for a grant, the last one that could have taken the lock.
-MessageId message_behind(const Recording& recording, std::size_t index) {
-  const std::span<const Fact> facts = recording.trace().facts();
-  const Fact& event = facts[index];
-  if (event.message) return event.message;
-  const bool is_change =
-      event.kind == FactKind::key_set || event.kind == FactKind::key_deleted || event.kind == FactKind::key_retimed;
-  const bool is_result = event.kind == FactKind::granted || event.kind == FactKind::extension_failed;
-  if (!is_change && !is_result && event.kind != FactKind::release_started) return {};
-  for (std::size_t away = 1; away < std::size_t{searched_max}; ++away)
-    for (const std::size_t i : {index + away, index - away}) {
-      if (i >= facts.size() || facts[i].process != event.process || (is_result ? i > index : facts[i].at != event.at))
-        continue;
-      const Fact& near = facts[i];
-      if (is_change ? near.kind == FactKind::command_executed && near.peer == event.peer
-                    : near.kind == FactKind::message_sent && near.acquisition == event.acquisition &&
-                          recording.trace().role_of(near.peer) == Role::node &&
-                          (event.kind != FactKind::granted || words_of(near.operation).use == Use::locking))
-        return near.message;
-    }
-  return {};
-}
 
 /// With the others of its round.
 Requests requests_with(const exports::Story& story, MessageId message) {
@@ -62,11 +39,8 @@ std::string reply_words(const Recording& recording, const exports::Exchange& req
   if (request.end == exports::Exchange::End::cut_short && request.life.end >= recording.story.end)
     return "no reply yet";
   if (request.end != exports::Exchange::End::answered || !request.reply) return "no reply";
-  const Fact& reply = recording.fact(recording.story.trips[*request.reply].sent_fact);
-  if (reply.extra != 0 || reply.outcome == Outcome::unknown) return "error";
-  if (words_of(reply.operation).has_payload && reply.value != 0)
-    return abbreviated(recording.trace().payload(reply.value).text(), 12);
-  return reply.outcome == Outcome::yes ? "OK" : "no";
+  const account::Entry* const answer = recording.account.answer_to(request);
+  return answer == nullptr ? "OK" : abbreviated(reply_label_of(recording.account, *answer), 12);
 }
 
 /// "SET NX PX: 3 of 5 OK", "DEL, in flight for 8 s: OK".
@@ -88,14 +62,14 @@ std::string exchange_words(const Recording& recording, const Requests& requests)
 
 }  // namespace
 
-bool Painter::label_near(Point at, const LaneBox& lane, const std::string& words, Colour colour) {
+bool Painter::label_near(Point at, const LaneBox& lane, const std::string& words, Colour colour, float left_min) {
   const float wide = width(Face::small, words) + em(0.3F), high = in_.metrics.height(Face::small) * 1.1F;
   const float top = std::max(lane.top, layout_.lanes.top), bottom = std::min(lane.bottom, layout_.lanes.bottom);
   for (const float rows : {0.0F, 1.0F, -1.0F, 1.5F, -1.5F, 2.1F, -2.1F, 3.2F, -3.2F})
     for (const float left : {at.x + em(0.52F), at.x - em(0.52F) - wide}) {
       const Area box{left, at.y + (rows - 0.5F) * high, left + wide, at.y + (rows + 0.5F) * high};
-      if (box.left < layout_.plot.left || box.right > layout_.plot.right || box.top < top || box.bottom > bottom ||
-          !is_free(box))
+      if (box.left < std::max(left_min, layout_.plot.left) || box.right > layout_.plot.right || box.top < top ||
+          box.bottom > bottom || !is_free(box))
         continue;
       taken_.push_back(box);
       later_.push_back({box, {left + em(0.15F), box.top}, words, Face::small, colour, look_.ground.faded(0.9)});
@@ -128,7 +102,12 @@ void Painter::place_accesses() {
     for (const Item& item : items) {
       const std::string words = is_labelled(item.fact) ? "" : mark_words(lane, item);
       const Colour colour = item.weight == Weight::danger ? look_.danger_text : look_.quiet;
-      if (!words.empty() && label_near(point_of(item), layout_.boxes[i], words, colour)) labelled_.push_back(item.fact);
+      // Labels are read from the left, so none begins before an earlier access.
+      const auto own =
+          std::find_if(in_view.begin(), in_view.end(), [&](const Item& one) { return one.fact == item.fact; });
+      const float left_min = own == in_view.begin() ? 0 : point_of(*std::prev(own)).x;
+      if (!words.empty() && label_near(point_of(item), layout_.boxes[i], words, colour, left_min))
+        labelled_.push_back(item.fact);
     }
   }
 }
@@ -160,8 +139,9 @@ void Painter::name_arrow(const Arrow& arrow, const std::string& words) {
 void Painter::place_step_messages() {
   const std::vector<Arrow>& arrows = scene_.arrows;
   for (const CauseStep& step : in_.steps()) {
-    if (!step.fact) continue;
-    const Requests requests = requests_with(in_.recording.story, message_behind(in_.recording, *step.fact));
+    const std::span<const account::Entry> entries = in_.recording.account.entries();
+    if (step.entries.empty() || !entries[step.entries.front()].is_request()) continue;
+    const Requests requests = requests_with(in_.recording.story, entries[step.entries.front()].exchange->message);
     bool is_named = false;
     for (const exports::Exchange* request : requests) {
       const auto arrow = std::partition_point(arrows.begin(), arrows.end(),

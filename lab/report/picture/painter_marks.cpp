@@ -5,6 +5,7 @@
 #include "sim/check/conclusion.hpp"
 #include "lab/report/picture/painter.hpp"
 #include "sim/services/list/words.hpp"
+#include "lab/analysis/account/vocabulary.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -51,16 +52,6 @@ constexpr std::size_t small_group = 8;
 
 }  // namespace
 
-std::string Painter::harm_words(std::size_t fact) const {
-  // A run may have many thousands of violations. They are in order of time, and those of a write have its time.
-  const std::vector<Violation>& all = in_.recording.run.violations;
-  const TrueTime at = in_.recording.fact(fact).at;
-  const auto first = std::partition_point(all.begin(), all.end(), [&](const Violation& one) { return one.at < at; });
-  const auto last = std::partition_point(first, all.end(), [&](const Violation& one) { return one.at == at; });
-  const std::string_view harm = harm_done_at(fact, {first, last});
-  return harm.empty() ? "" : fmt::format(", {}", harm);
-}
-
 /// What a mark is called beside it, where there is room; nothing: its sign is enough.
 std::string Painter::mark_words(const Lane& lane, const Item& item) const {
   const Fact& fact = in_.recording.fact(item.fact);
@@ -68,41 +59,26 @@ std::string Painter::mark_words(const Lane& lane, const Item& item) const {
   if (const Words& label = words_of(fact.kind).label; !label.empty())
     return in_.recording.narrator.fill(label.of(fact), fact);
   switch (static_cast<MarkLook>(item.look)) {
-    case MarkLook::clock_set:
-      for (const exports::ClockStep& step : in_.recording.story.clock_steps)
-        if (step.process == fact.process && step.at == fact.at)
-          return fmt::format("clock {}{}", step.by < Duration(0) ? "-" : "+",
-                             exports::short_length(step.by < Duration(0) ? -step.by : step.by));
-      return "";
-    case MarkLook::promoted:
-      return fact.kind == FactKind::elected ? "elected" : "becomes master";
-    case MarkLook::demoted:
-      return fmt::format("follows {}", peer);
-    case MarkLook::suspected:
+        case MarkLook::suspected:
       return fmt::format("{} down?", peer);
     case MarkLook::found_dead:
       return fmt::format("{} is down", peer);
     case MarkLook::memory_lost:
-      if (fact.kind == FactKind::key_evicted) return fmt::format("evicts {}", name(fact.resource));
-      return lane.role == Role::node ? "restarted empty" : "";
+      if (fact.kind != FactKind::key_evicted) return lane.role == Role::node ? "restarts empty" : "";
+      break;
+    case MarkLook::clock_set:
+    case MarkLook::promoted:
+    case MarkLook::demoted:
     case MarkLook::written:
-      if ((scene_.shows_tokens || !in_.from_afar) && fact.token != 0)
-        return fmt::format("{} writes {}, token {}{}", peer, fact.value, fact.token,
-                           item.weight == Weight::danger ? harm_words(item.fact) : "");
-      return fmt::format("{} writes {}{}", peer, fact.value, item.weight == Weight::danger ? harm_words(item.fact) : "");
     case MarkLook::fence_raised:
-      return fmt::format("fence {}", fact.token);
     case MarkLook::rejected:
-      if (const auto highest = scene_.highest_tokens.find(item.fact);
-          scene_.shows_tokens && highest != scene_.highest_tokens.end() && fact.token < highest->second)
-        return fmt::format(fmt::runtime(in_.from_afar ? "token {1} < {2}" : "{0} rejected: token {1} < {2}"), peer, fact.token,
-                           highest->second);
-      return fmt::format("{} rejected", peer);
     case MarkLook::read:
-      return fmt::format("{} reads {}", peer, fact.value);
+      break;
     default:
       return "";
   }
+  const account::Step step = step_of_event(in_.recording.account, item.fact);
+  return step.entries.empty() ? "" : label_of(in_.recording.account, step);
 }
 
 void Painter::paint_marks(const Lane& lane, const LaneBox& box, float y) {

@@ -5,7 +5,7 @@
 
 #include "lab/analysis/contract/breach_cause.hpp"
 #include "lab/analysis/run_expectations.hpp"
-#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/cause/tested_cause.hpp"
 #include "lab/report/picture/excerpt.hpp"
 #include "lab/report/picture/run_until.hpp"
 #include "sim/services/list/words.hpp"
@@ -13,20 +13,6 @@
 
 namespace lockstep::picture {
 namespace {
-
-/// Those that the events of `part` refer to, under the same numbers.
-void copy_payloads(const Trace& whole, Trace& part) {
-  struct PayloadText : Payload {
-    explicit PayloadText(std::string line) : kept(std::move(line)) {}
-    std::string text() const override { return kept; }
-    std::string kept;
-  };
-  PayloadId copied = 0;
-  for (const Fact& fact : part.facts())
-    if (fact.kind == FactKind::message_sent && words_of(fact.operation).has_payload &&
-        (fact.outcome == Outcome::none || fact.extra == 0))
-      while (copied < fact.value) copied = part.add_payload(std::make_shared<PayloadText>(whole.payload(copied + 1).text()));
-}
 
 /// The beginning of a run has no count of events.
 bool is_whole(const Run& run) { return run.counters.events > 0; }
@@ -48,20 +34,17 @@ Recording::Recording(Scenario of, Run recorded)
     : scenario(as_shown(std::move(of), recorded)),
       run(std::move(recorded)),
       story(run.trace, run.history),
-      narrator(run.trace),
+      account(run.trace, run.history, story, run.violations, run.bounds),
+      narrator(account.narrator()),
       causality(run.trace),
       scene(run.trace, story, run.violations, scenario),
       verdict(is_whole(run) ? analysis::verdict_with_breach(scenario, run) : analysis::verdict_of(scenario, run)),
       conclusion(verdict.conclusion),
       headline(headline_violation(run.violations)),
       cause(headline && run.trace.observed().everything()
-                ? std::optional(tested_cause_of(scenario, run, story, run.violations[*headline], recording_tested_events_max))
-                : std::nullopt),
-      told_cause(cause && is_whole(run) ? analysis::with_breach_of_script(*cause, scenario, run) : cause),
-      reason(told_cause ? describe(run.trace, *told_cause) : ""),
-      short_reason(told_cause ? short_text_of(run.trace, *told_cause) : ""),
-      steps(told_cause ? steps_of(run.trace, story, run.violations, run.violations[*headline], *told_cause) : CauseSteps()),
-      callouts(callouts_of(run, story, headline, cause)),
+                ? tested_cause_of(scenario, run, account, run.violations[*headline], recording_tested_events_max)
+                : Cause()),
+      callouts(callouts_of(account, headline, cause)),
       folding(folded_lanes(*this)) {}
 
 void Recording::judge_expectations() const {
@@ -121,16 +104,7 @@ static RecordingPtr first_facts_of(const Recording& whole, std::size_t facts, Tr
   Run part;
   part.seed = whole.run.seed;
   part.bounds = whole.run.bounds;
-  const Trace& trace = whole.trace();
-  for (const ProcessInfo& process : trace.processes()) part.trace.declare_process(process.name, process.role);
-  for (std::uint32_t id = 1; id <= trace.resource_count(); ++id)
-    part.trace.declare_resource(std::string(trace.name_of(Resource(id))));
-  for (const Fact& fact : trace.facts().first(std::min(facts, trace.facts().size())))
-    if (fact.kind != FactKind::ended) part.trace.append(fact);
-  for (const Detail& detail : trace.details())
-    if (detail.fact < facts) part.trace.add_detail(detail);
-  copy_payloads(trace, part.trace);
-  part.trace.append({.at = std::max(part.trace.end(), end), .kind = FactKind::ended});
+  part.trace = whole.trace().beginning(facts, end);
   part.history = History(part.trace);
   part.violations = check_all(part.trace, part.history, whole.scenario.bounds);
   // A wait that is cut off looks like one without an end.

@@ -6,7 +6,7 @@
 #include <optional>
 #include <string>
 
-#include "lab/analysis/cause/steps.hpp"
+#include "lab/analysis/cause/cause.hpp"
 #include "lab/analysis/index/causality.hpp"
 #include "lab/analysis/index/narrator.hpp"
 #include "lab/analysis/index/story.hpp"
@@ -25,17 +25,14 @@ struct Recording {
   const Scenario scenario;
   const Run run;
   const exports::Story story;
-  const exports::Narrator narrator;
+  const account::Account account;
+  const exports::Narrator& narrator;
   const Causality causality;
   const Scene scene;
   const analysis::Verdict verdict;
   const std::string conclusion;               ///< one sentence, with what became of the data
   const std::optional<std::size_t> headline;  ///< the violation to tell first
-  const std::optional<Cause> cause;           ///< of that violation; a real run has too few facts for one
-  const std::optional<Cause> told_cause;      ///< the same, or the obligation that the user's lock broke first
-  const std::string reason;                   ///< why it could happen; may be empty
-  const std::string short_reason;             ///< the same with rounded times
-  const CauseSteps steps;                     ///< of `told_cause`
+  const Cause cause;                          ///< of that violation; without steps if the trace has too few events for one
   const std::vector<Callout> callouts;
   const Folding folding;                      ///< the lanes of the whole run: those that are alike as one, a crowd left out
 

@@ -99,11 +99,6 @@ struct Strip {
 /// A message that takes so many times as long as usual stands out.
 inline constexpr std::int64_t slow_flights = 20;
 
-/// It loses what is sent in one instant.
-inline bool is_drop(const exports::LinkChange& change) {
-  return change.loss_ppb >= 1'000'000'000 && !change.lasts && change.span.length() == Duration(1);
-}
-
 struct Arrow {
   std::int64_t sent = 0, arrived = 0;  ///< arrived: or lost, or the end of the run
   std::uint32_t trip = 0;              ///< index into Story::trips
@@ -190,7 +185,6 @@ class Scene {
   bool is_about_election = false;  ///< nothing is violated, and the servers have held an election
 
   bool shows_tokens = false;                              ///< a store checks fencing tokens
-  std::map<std::uint32_t, std::uint64_t> highest_tokens;  ///< by the fact of a rejected write: what the store had seen
 
   std::vector<Band> bands;
   std::vector<std::uint32_t> band_of;  ///< by message number: index into `bands`, or no_band

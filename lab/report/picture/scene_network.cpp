@@ -6,6 +6,7 @@
 
 #include "lab/analysis/index/wording.hpp"
 #include "lab/report/picture/scene_builder.hpp"
+#include "sim/services/list/words.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -105,7 +106,7 @@ void SceneBuilder::add_rounds() {
       at.round.lane = scene_.lane_of[exchange.client.value];
       at.round.operation = request.operation;
       at.round.fact = narrow(request.sent_fact);
-      at.round.is_try = is_try_[exchange.trip] != 0;
+      at.round.is_try = is_try_[exchange.trip] != 0 && words_of(request.operation).use == Use::locking;
     }
     ++at.round.asked;
     std::size_t& most = asked_[request.acquisition];

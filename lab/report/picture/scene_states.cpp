@@ -5,6 +5,7 @@
 #include "lab/report/picture/scene_builder.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/services/list/state/readers.hpp"
+#include "sim/services/list/words.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -70,19 +71,13 @@ void SceneBuilder::add_states() {
     state.read(trace_.facts()[i]);
   }
   collector.close_all();
-  scene_.service_summary = state.summary(!violations_.empty());
-  scene_.record_name = state.record_name();
+  if (violations_.empty()) scene_.service_summary = state.summary();  // else the cause says what mattered
+  scene_.record_name = record_words_of(trace_).name;
   scene_.has_service_state = !scene_.state_bars.empty() || !state.tables(story_.end).empty();
   scene_.states_replace_keys = state.replaces_keys();
   scene_.is_about_election = violations_.empty() && state.has_had_election();
   scene_.shows_tokens = std::any_of(scenario_.stores.begin(), scenario_.stores.end(),
                                     [](const StoreSpec& store) { return store.checks_fencing_token; });
-  std::map<Resource, std::uint64_t> highest;
-  for (const exports::StoreAccess& access : story_.accesses) {
-    std::uint64_t& seen = highest[access.resource];
-    if (access.is_write && access.accepted) seen = std::max(seen, access.fencing_token);
-    if (access.is_write && !access.accepted) scene_.highest_tokens[narrow(access.fact)] = seen;
-  }
 }
 
 }  // namespace lockstep::picture

@@ -106,10 +106,10 @@ class StillPainter {
     if (summary.empty() && is_slide()) tell_root_cause(left);
     y_ += em(is_slide() ? 0.2F : 0.6F);
   }
-  /// The cause's first clause, if a line holds it.
+  /// The cause's reason, if a line holds it.
   void tell_root_cause(float left) {
-    if (!recording_.cause) return;
-    const std::string clause = short_text_of(recording_.trace(), first_clause_of(*recording_.cause)) + ".";
+    const std::string& clause = recording_.cause.reason;
+    if (clause.empty()) return;
     if (metrics_.width(Face::text, clause) <= right() - left) write(clause, Face::text, look_.ink, left);
   }
   void tell(std::string_view sentence, Colour colour, float left) {
@@ -146,21 +146,21 @@ class StillPainter {
     return picture.signs;
   }
 
-  void paint_caption(const CauseSteps& cause) {
+  void paint_caption(const Cause& cause) {
     if (cause.steps.empty()) return;
     const Face face = format_.height > 0 ? Face::small : Face::text;
     if (!cause.reason.empty()) write(cause.reason, Face::strong, look_.ink, margin());
     for (std::size_t i = 0; i < cause.steps.size(); ++i) {
       y_ += em(0.08F);
       paint_step_number(sheet_, look_, metrics_, {margin() + em(0.55F), y_ + metrics_.height(face) * 0.52F}, i + 1, cause.steps[i]);
-      write(cause.steps[i].brief + '.', face, look_.ink, margin() + em(1.5F));
+      write(timed_text_of(cause.steps[i]) + '.', face, look_.ink, margin() + em(1.5F));
     }
     if (!cause.remark.empty()) write(cause.remark, Face::small, look_.quiet, margin());
     y_ += em(0.7F);
   }
 
   void paint_foot(const Signs& signs) {
-    if (!is_slide()) paint_caption(options_.cause != nullptr ? *options_.cause : recording_.steps);
+    if (!is_slide()) paint_caption(options_.cause != nullptr ? *options_.cause : recording_.cause);
     paint_legend(signs);
     for (const std::string& step : options_.steps) write(step, Face::small, look_.ink, margin());
     if ((options_.has_heading && !is_slide()) || !excerpt_.left_out.empty()) paint_notes();

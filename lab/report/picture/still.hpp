@@ -16,7 +16,7 @@ struct StillOptions {
   Occasion occasion = Occasion::page;
   bool has_heading = true;  ///< a page that has one of its own needs none
   std::vector<std::string> steps = {};  ///< lines below the legend
-  const CauseSteps* cause = nullptr;    ///< in place of the recording's own
+  const Cause* cause = nullptr;    ///< in place of the recording's own
   const Axis* axis = nullptr;           ///< with `view`: the part to show, in place of the one that matters most
   View view{};
   bool own_time = false, details = false, messages = true;  ///< as in TimelineInput

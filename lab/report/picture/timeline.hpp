@@ -50,7 +50,7 @@ struct TimelineInput {
   const Folding* folding = nullptr;
   bool messages = true;  ///< false: no arrows at all
   bool every_message = true;  ///< that fits and is in no band; false: without `details`, only those that matter
-  const CauseSteps* cause = nullptr;  ///< to number in place of the recording's own
+  const Cause* cause = nullptr;  ///< to number in place of the recording's own
   bool can_scroll = true;  ///< otherwise all lanes are in view, however flat that makes them
 
   /// None from afar, where callouts tell the faults and their consequence.

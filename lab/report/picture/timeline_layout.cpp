@@ -37,7 +37,7 @@ float room_for_labels(const TimelineInput& input, std::size_t lane) {
 
 std::span<const CauseStep> TimelineInput::steps() const {
   if (from_afar) return {};
-  return (cause != nullptr ? *cause : recording.steps).steps;
+  return (cause != nullptr ? *cause : recording.cause).steps;
 }
 
 std::optional<std::size_t> TimelineInput::lane_showing(ProcessId process) const {

@@ -1,5 +1,7 @@
 #include "lab/report/stage/application_steps.hpp"
 
+#include <fmt/format.h>
+
 #include "sim/trace/abbreviated.hpp"
 #include "sim/trace/application_facts.hpp"
 
@@ -26,24 +28,23 @@ void add_application_request(const picture::Recording& recording, const exports:
               .begin = request.sent,
               .end = at,
               .fact = fact}};
-  step.command = text + '\n' + result;
+  step.likeness.commands = text + '\n' + result;
   step.is_news = step.kind != StepKind::other_request;
   step.messages = {{exchange.client, exchange.server, abbreviated(text, 24), 0, request.arrivals.empty()}};
   if (reply == nullptr || reply->sent > at + 1ms) {
     step.clause = {fmt::format("{}: {} ({})", who, text,
                                reply != nullptr    ? "waits"
                                : exchange.executed ? "no reply"
-                                                   : "never executed"),
-                   true, true};
+                                                   : "never executed")};
     steps.push_back(step);
     if (reply == nullptr) return;
     step.messages.clear();
-    step.traits = {1};
+    step.likeness.values = {1};
     step.begin = reply->sent;
   }
   step.end = reply->sent;
   step.fact = reply->sent_fact;
-  step.clause = {fmt::format("{}: {}{}{}", who, text, result.empty() ? "" : " \u2192 ", result), true, true};
+  step.clause = {fmt::format("{}: {}{}{}", who, text, result.empty() ? "" : " \u2192 ", result)};
   step.messages.push_back(
       {exchange.server, exchange.client, abbreviated(result, 24), step.messages.size(), reply->arrivals.empty()});
   steps.push_back(std::move(step));
@@ -51,7 +52,7 @@ void add_application_request(const picture::Recording& recording, const exports:
 
 }  // namespace
 
-std::vector<Draft> application_steps(const Scope& scope, std::set<std::size_t>& told_facts) {
+std::vector<Draft> application_steps(const Scope& scope) {
   const picture::Recording& recording = scope.recording;
   std::vector<Draft> steps;
   for (const exports::Exchange& exchange : recording.story.exchanges)
@@ -59,7 +60,6 @@ std::vector<Draft> application_steps(const Scope& scope, std::set<std::size_t>& 
   for (std::size_t i = 0; i < recording.fact_count(); ++i) {
     const Fact& fact = recording.fact(i);
     if (!application::fact::is_one(fact.kind)) continue;
-    told_facts.insert(i);
     const bool fails = fact.kind == application::fact::failure, is_fault = fact.kind == application::fact::fault;
     steps.push_back({{.kind = fails                                                     ? StepKind::violation
                               : is_fault                                                ? StepKind::fault
@@ -73,8 +73,8 @@ std::vector<Draft> application_steps(const Scope& scope, std::set<std::size_t>& 
                       .begin = fact.at,
                       .end = fact.at,
                       .fact = i},
-                     {picture::told(recording).sentence(i), true, fails},
-                     {fact.value}});
+                     {picture::told(recording).sentence(i)},
+                     {{fact.value}, ""}});
   }
   return steps;
 }

@@ -7,7 +7,6 @@
 
 namespace lockstep::stage {
 
-/// Adds to `told_facts` the facts that the steps mention.
-std::vector<Draft> application_steps(const Scope& scope, std::set<std::size_t>& told_facts);
+std::vector<Draft> application_steps(const Scope& scope);
 
 }  // namespace lockstep::stage

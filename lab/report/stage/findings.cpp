@@ -1,10 +1,10 @@
 #include "lab/report/stage/findings.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <map>
 
 #include "lab/analysis/caveats.hpp"
-#include "lab/analysis/index/short_times.hpp"
 #include "lab/analysis/index/wording.hpp"
 #include "lab/analysis/metrics.hpp"
 #include "lab/analysis/near_misses.hpp"
@@ -16,8 +16,6 @@ namespace {
 
 using picture::Tone;
 
-/// Of each check; the stage counts the others.
-constexpr std::size_t violations_max = 5;
 constexpr Duration outage_min = 2s;
 
 /// The longest time during a fault in which nobody could acquire a lock, if it is too short for a violation.
@@ -52,73 +50,6 @@ std::string beginning_of(const StuckLock& outage, const Run& run) {
   return "";
 }
 
-/// Nothing: another step says it.
-std::optional<Clause> violation_clause(const Scope& scope, const Violation& violation) {
-  const picture::Recording& recording = scope.recording;
-  const Trace& trace = recording.trace();
-  const std::vector<ProcessId>& clients = violation.clients;
-  const auto comes_with = [&](Check check) {
-    return std::any_of(recording.run.violations.begin(), recording.run.violations.end(),
-                       [&](const Violation& one) { return one.check == check && one.at == violation.at; });
-  };
-  switch (violation.check) {
-    case Check::mutual_exclusion:
-      if (!scope.is_for_cues && is_semaphore(recording, violation.resource))
-        return say("more clients are in the critical section than the semaphore has permits");
-      return say("{} are in the critical section at once: mutual exclusion is violated", names_of(trace, clients));
-    case Check::stuck_lock:
-      if (scope.is_scripted())
-        return say("for {} the lock has had no holder, and yet nobody could acquire it", length_text(violation.lasted));
-      return say("an outage: the lock has no holder, and yet no waiter has got it for {}",
-                 length_text(onset_of(recording, violation).at - violation.at));
-    case Check::foreign_release:
-      if (scope.is_scripted()) return std::nullopt;
-      if (clients.size() < 2) break;
-      return say(recording.fact(violation.fact).kind == FactKind::key_retimed
-                     ? "{} has renewed {}'s lock: a foreign renewal"
-                     : "{} has released {}'s lock: a foreign release",
-                 trace.name_of(clients[0]), trace.name_of(clients[1]));
-    case Check::lost_update:
-      if (clients.size() < 2) break;
-      return say("{} has overwritten {}'s write without having read it: a lost update", trace.name_of(clients[0]),
-                 trace.name_of(clients[1]));
-    case Check::deadlock:
-      if (scope.is_for_cues) break;
-      return say(clients.size() == 1 ? "a deadlock: {} waits for a lock that it holds itself"
-                                     : "a deadlock: {} wait for each other's locks",
-                 names_of(trace, clients));
-    case Check::lease_overlap:
-      if (comes_with(Check::mutual_exclusion)) return std::nullopt;
-      break;
-    case Check::stale_write:
-      if (comes_with(Check::lost_update)) return std::nullopt;
-      if (clients.empty()) break;
-      return say("that is a stale write: another client has acquired the lock since {} did", trace.name_of(clients[0]));
-    default:
-      break;
-  }
-  return Clause{short_text_of(violation), true, true};
-}
-
-Draft violation_step(const Scope& scope, const Violation& violation, Clause clause) {
-  const picture::Recording& recording = scope.recording;
-  Moment onset = onset_of(recording, violation);
-  if (scope.is_scripted()) onset = {recording.fact(violation.fact).at, violation.fact};
-  if (const TrueTime end = violation.at + violation.lasted; scope.is_scripted() && violation.check == Check::stuck_lock)
-    onset = {end - Duration(1), recording.fact_at(end - Duration(1))};
-  // After the request that completes it, whose last fact is the reply.
-  if (const Fact& fact = recording.fact(onset.fact);
-      fact.kind == FactKind::store_written || violation.check == Check::foreign_release)
-    onset.fact = recording.fact_at(fact.at);
-  return {{.kind = StepKind::violation,
-           .tone = Tone::danger,
-           .begin = onset.at,
-           .end = onset.at,
-           .fact = onset.fact,
-           .violation = &violation},
-          std::move(clause)};
-}
-
 /// Those that the scenario expects something of, as this run has them: they answer its question.
 std::string numbers_text(const picture::Recording& recording) {
   std::vector<std::string> names;
@@ -142,30 +73,24 @@ std::string numbers_text(const picture::Recording& recording) {
 
 }  // namespace
 
-std::vector<Draft> finding_steps(const Scope& scope) {
-  const picture::Recording& recording = scope.recording;
-  std::vector<Draft> steps;
-  std::map<Check, std::size_t> counts;
-  for (std::size_t i = 0; i < recording.run.violations.size(); ++i) {
-    const Violation& violation = recording.run.violations[i];
-    if (!scope.is_scripted() && i != recording.headline &&
-        ++counts[violation.check] > (scope.has(violation.at) ? violations_max : 1))
-      continue;
-    if (std::optional<Clause> clause = violation_clause(scope, violation))
-      steps.push_back(violation_step(scope, violation, std::move(*clause)));
-  }
-  if (const std::optional<StuckLock> outage = scope.is_scripted() ? std::nullopt : outage_of(recording)) {
-    const TrueTime at = outage->begin + outage_min;
-    steps.push_back(
-        {{.kind = StepKind::outage, .tone = Tone::turn, .begin = at, .end = at, .fact = recording.fact_at(at)},
-         say("an outage: the lock has no holder, and yet no waiter has got it for {}", length_text(outage_min))});
-    steps.back().detail = beginning_of(*outage, recording.run);
-  }
-  return steps;
+std::optional<Draft> outage_step(const picture::Recording& recording) {
+  const std::optional<StuckLock> outage = outage_of(recording);
+  if (!outage) return std::nullopt;
+  const TrueTime at = outage->begin + outage_min;
+  return Draft{
+      {.kind = StepKind::outage,
+       .detail = beginning_of(*outage, recording.run),
+       .tone = Tone::turn,
+       .begin = at,
+       .end = at,
+       .fact = recording.fact_at(at)},
+      {"an outage: the lock has no holder, and yet no waiter has got it for " + length_text(outage_min), false}};
 }
 
-Step answer_step(const picture::Recording& recording, TrueTime at) {
-  const analysis::Verdict& verdict = recording.verdict;
+Step answer_step(const picture::Recording& recording, TrueTime at, bool is_for_author) {
+  // An exercise is graded by its own obligations.
+  const analysis::Verdict verdict =
+      is_for_author ? recording.verdict : analysis::verdict_of(recording.scenario, recording.run);
   at = std::max(at, TrueTime(Duration(recording.scene.last_act)));
   for (const Violation& violation : recording.run.violations) at = std::max(at, onset_of(recording, violation).at);
   for (const Acquisition& call : recording.run.history.acquisitions())
@@ -175,20 +100,20 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
   for (const exports::KeyLease& key : recording.story.keys)
     if (key.end == exports::KeyLease::End::deleted && key.life.end <= settled) at = std::max(at, key.life.end);
   Step step{
-      .kind = StepKind::answer, .text = recording.conclusion, .begin = at, .end = at, .fact = recording.fact_at(at)};
+      .kind = StepKind::answer, .text = verdict.conclusion, .begin = at, .end = at, .fact = recording.fact_at(at)};
   step.tone = !verdict.passed() ? Tone::danger : verdict.is_clean() ? Tone::good : Tone::plain;
   const auto add = [](std::string& to, const std::string& sentence) {
     to += (to.empty() || sentence.empty() ? "" : " ") + sentence;
   };
-  if (!recording.reason.empty()) step.detail = "Cause: " + recording.short_reason + '.';
+  if (!recording.cause.reason.empty()) step.detail = "Cause: " + recording.cause.reason;
   if (recording.run.reported_failure)
     for (const std::string& sentence : recording.run.reported_failure->schedule) add(step.detail, sentence);
   add(step.text, recording.scene.service_summary);
   // A declared near miss is still luck, which a lesson has to say.
   const std::vector<analysis::Caveat>& caveats = recording.caveats();
-  const auto warning = std::find_if(caveats.begin(), caveats.end(), [&verdict](const analysis::Caveat& one) {
+  const auto warning = std::find_if(caveats.begin(), caveats.end(), [&](const analysis::Caveat& one) {
     const bool is_luck = verdict.passed() && std::count(near_miss_kinds.begin(), near_miss_kinds.end(), one.kind) > 0;
-    return is_luck || (needs_warning(one) && !one.is_intended);
+    return is_luck || (is_for_author && needs_warning(one) && !one.is_intended);
   });
   if (warning != caveats.end()) add(step.text, "Warning: " + warning->text + '.');
   if (!verdict.passed()) return step;
@@ -200,7 +125,7 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
     add(step.detail, beginning_of(*outage, recording.run));
     add(step.detail, fmt::format("An outage is a violation from {} on.", length_text(recording.run.bounds.stuck_lock)));
     step.tone = Tone::plain;
-  } else {
+  } else if (is_for_author) {
     for (const analysis::CheckVerdict& one : verdict.checks)
       if (!verdict.is_clean() && one.check == Check::stuck_lock && one.status == analysis::CheckStatus::not_exercised)
         add(step.detail, "Availability was not tested: " + one.reason + '.');

@@ -22,8 +22,6 @@ bool is_semaphore(const picture::Recording& recording, Resource lock);
 /// Or else the last.
 std::size_t first_fact_at(std::span<const Fact> facts, TrueTime at);
 
-/// Rounded as length_text() does.
-Duration as_told(Duration length);
 /// "2.5 s", "0.04 s", "1 min".
 std::string length_text(Duration length);
 

@@ -1,5 +1,7 @@
 #include "lab/report/stage/selection.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <numeric>
@@ -63,18 +65,13 @@ int weight_of(StepKind kind) {
 class StorySelector {
  public:
   StorySelector(const Scope& scope, const std::vector<Draft>& all)
-      : scope_(scope), recording_(scope.recording), all_(all), is_kept_(all.size()), grant_of_(all.size(), SIZE_MAX) {}
+      : scope_(scope), recording_(scope.recording), all_(all), is_kept_(all.size()) {}
 
   std::vector<Draft> select() {
     std::vector<const Step*> steps;
-    std::map<ProcessId, std::size_t> last_request;
-    for (std::size_t i = 0; i < all_.size(); ++i) {
-      steps.push_back(&all_[i]);
-      if (all_[i].is_request()) last_request[all_[i].subject] = i;
-      if (const auto last = last_request.find(all_[i].subject);
-          last != last_request.end() && leads_to(all_[last->second], all_[i]))
-        grant_of_[last->second] = i;
-    }
+    for (const Draft& step : all_) steps.push_back(&step);
+    for (const CauseStep& step : recording_.cause.steps)
+      for (const std::size_t entry : step.entries) cause_.insert(&recording_.account.entries()[entry]);
     const std::size_t failure = decisive_step(recording_, steps);
     if (all_[failure].kind != StepKind::violation) {
       keep_heaviest(0, all_.size(), story_steps_max - 1, false);
@@ -98,11 +95,8 @@ class StorySelector {
 
  private:
   bool is_evidence(const Draft& step) const {
-    if (!recording_.cause || step.kind == StepKind::failed_attempt || step.kind == StepKind::lapse) return false;
-    return std::any_of(recording_.cause->evidence.begin(), recording_.cause->evidence.end(), [&](const Evidence& one) {
-      return one.kind != Evidence::Kind::context && one.at > TrueTime() && one.at <= step.end &&
-             step.end - one.at <= (step.kind == StepKind::expiry ? 1ms : 0ms);
-    });
+    return std::any_of(step.told.entries.begin(), step.told.entries.end(),
+                       [this](auto* one) { return cause_.contains(one); });
   }
 
   /// Each further step of a kind weighs less. Before a failure the last ones count, and otherwise the first.
@@ -125,7 +119,6 @@ class StorySelector {
       if (step.is_request() && step.tone != picture::Tone::plain) weight += 15;
       if (step.kind == StepKind::vote && recording_.headline) weight -= 30;
       if (step.kind == StepKind::lapse && !recording_.headline) weight += 35;  // the answer warns of it
-      if (grant_of_[i] != SIZE_MAX) weight -= 12;
       if (is_evidence(step) || (first_grant != all_.end() && &step == &*first_grant) || follows_fault(i) ||
           completes_violation(i))
         weight = std::max(weight, 60) + 30;
@@ -133,17 +126,12 @@ class StorySelector {
       // Each statement of an application may matter, unless it repeats one.
       if (recording_.trace().observed().program_steps())
         weight = weight_of(step.kind) - of_kind[step.kind] / 4 -
-                 (step.is_request() ? 25 * of_command[{step.subject, step.command}]++ : 0);
+                 (step.is_request() ? 25 * of_command[{step.subject, step.likeness.commands}]++ : 0);
       if (weight >= weight_min) weights.emplace_back(weight, i);
     }
     std::stable_sort(weights.begin(), weights.end(), [](auto& a, auto& b) { return a.first > b.first; });
-    for (const auto& [weight, i] : weights) {
-      is_kept_[i] = true;
-      if (presses_in(begin, end) <= room) continue;
-      is_kept_[i] = false;
-      break;
-    }
-    for (std::size_t i = begin; i < end; ++i) is_kept_[i] = is_kept_[i] || is_joined(i);
+    weights.resize(std::min(weights.size(), room));
+    for (const auto& [weight, i] : weights) is_kept_[i] = true;
   }
 
   /// The first grant after one of the first faults, or after what it has led to.
@@ -156,7 +144,7 @@ class StorySelector {
 
   /// Whether the holder can still renew decides what a fault does.
   bool renews_during_fault(std::size_t i) {
-    const Acquisition* const served = recording_.run.history.find(all_[i].acquisition);
+    const Acquisition* const served = recording_.run.history.find(all_[i].acquisition());
     if ((all_[i].kind != StepKind::renewal && all_[i].kind != StepKind::other_request) || served == nullptr ||
         !served->granted)
       return false;
@@ -191,28 +179,15 @@ class StorySelector {
       } else if (step.kind == StepKind::release && has_failed_.contains(step.subject) && is_asking(step)) {
         is_routine[i] = true;
       } else if (step.kind == StepKind::renewal || step.kind == StepKind::other_request) {
-        is_routine[i] = !requests_.emplace(step.subject, step.command, step.traits).second;
+        is_routine[i] = !requests_.emplace(step.subject, step.likeness).second;
       }
     }
     return is_routine;
   }
 
   bool is_asking(const Draft& request) const {
-    const Acquisition* const served = recording_.run.history.find(request.acquisition);
+    const Acquisition* const served = recording_.run.history.find(request.acquisition());
     return served != nullptr && (!served->granted || served->granted.at > request.begin);
-  }
-
-  bool is_joined(std::size_t request) const {
-    if (grant_of_[request] == SIZE_MAX || !is_kept_[grant_of_[request]]) return false;
-    for (std::size_t i = request + 1; i < grant_of_[request]; ++i)
-      if (is_kept_[i]) return false;
-    return true;
-  }
-
-  std::size_t presses_in(std::size_t begin, std::size_t end) const {
-    std::size_t presses = 0;
-    for (std::size_t i = begin; i < end; ++i) presses += is_kept_[i] && !is_joined(i) ? 1U : 0U;
-    return presses;
   }
 
   /// Of the steps from `begin` up to the one that is kept, and of all grants in that time.
@@ -253,9 +228,7 @@ class StorySelector {
     for (std::size_t i = 0, next = 0; i < all_.size(); ++i) {
       if (!is_kept_[i]) continue;
       kept.push_back(all_[i]);
-      if (i < next) continue;
-      const std::size_t last = is_joined(i) ? grant_of_[i] : i;  // a request and its grant become one step
-      if (const std::string skipped = left_out(std::exchange(next, last + 1), last); !skipped.empty())
+      if (const std::string skipped = left_out(std::exchange(next, i + 1), i); !skipped.empty())
         kept.back().detail = all_[i].detail.empty() ? skipped : skipped + ' ' + all_[i].detail;
     }
     return kept;
@@ -265,8 +238,8 @@ class StorySelector {
   const picture::Recording& recording_;
   const std::vector<Draft>& all_;
   std::vector<bool> is_kept_;
-  std::vector<std::size_t> grant_of_;  // by request
-  std::set<ProcessId> involved_;       // in the failure
+  std::set<const account::Entry*> cause_;
+  std::set<ProcessId> involved_;  // in the failure
   int grants_after_faults_ = 0, renewals_during_faults_ = 0;
   // What routine_in() has met.
   std::set<Check> checks_;
@@ -274,17 +247,10 @@ class StorySelector {
   std::set<std::pair<ProcessId, picture::Tone>> attempts_;
   std::set<ProcessId> has_failed_;
   std::map<ProcessId, int> candidacies_;
-  std::set<std::tuple<ProcessId, std::string, std::vector<std::int64_t>>> requests_;
+  std::set<std::pair<ProcessId, account::Likeness>> requests_;
 };
 
 }  // namespace
-
-bool leads_to(const Draft& request, const Draft& grant) {
-  return request.is_request() && grant.kind == StepKind::grant && grant.acquisition &&
-         request.subject == grant.subject && request.acquisition == grant.acquisition && grant.end - request.end < 1s &&
-         grant.end < request.outdated &&
-         ((request.kind == StepKind::acquire && !request.queues) || request.replied == grant.end);
-}
 
 std::vector<Draft> story_of(const Scope& scope, const std::vector<Draft>& all, std::string& rest) {
   if (all.empty()) return all;

@@ -5,11 +5,8 @@
 
 namespace lockstep::stage {
 
-/// Whether the request is the one that leads to the grant, so that one sentence can tell both.
-bool leads_to(const Draft& request, const Draft& grant);
-
-/// Keeps the failure, its cause and what else matters most, and notes in each step what is left out before it. A grant
-/// and the request that leads to it count as one. Needs: `all` is in the order of time.
+/// Keeps the failure, its cause and what else matters most, and notes in each step what is left out before it.
+/// Needs: `all` is in the order of time.
 /// `rest` is set to what is skipped after the last step.
 std::vector<Draft> story_of(const Scope& scope, const std::vector<Draft>& all, std::string& rest);
 

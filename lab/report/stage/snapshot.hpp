@@ -51,6 +51,7 @@ struct LinkFault {
   std::size_t from = 0, to = 0;  ///< boxes
   bool is_cut = false;           ///< else slow, lossy or stalled
   std::string label;
+  bool holds_all = false;  ///< stalled, or with a loss of 100 %
 };
 
 /// Each box of one side is cut from each of the other.

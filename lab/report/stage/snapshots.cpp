@@ -7,13 +7,14 @@
 #include <map>
 
 #include "lab/analysis/index/wording.hpp"
-#include "lab/report/stage/effect.hpp"
+#include "lab/report/stage/steps.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/check/lost_update.hpp"
 #include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/abbreviated.hpp"
 #include "sim/trace/application_facts.hpp"
+#include "sim/trace/store_operations.hpp"
 
 namespace lockstep::stage {
 namespace {
@@ -81,7 +82,7 @@ class Snapshots::Writer {
   bool names_locks() const { return story_.locks.size() > 1 || recording_.trace().observed().program_steps(); }
   bool is_client(ProcessId process) const { return process && recording_.trace().role_of(process) == Role::client; }
   ProcessState state_of(ProcessId process) const { return of_.log_.after(process, moment_.fact, moment_.at); }
-  std::string_view record_name() const { return of_.log_.record_words().name; }
+  std::string_view record_name() const { return recording_.account.record.name; }
 
   void set_timer(Badge& badge, const ProcessState& state, const Timer& timer, bool is_lease) const {
     const Duration left = std::max(state.left_of(timer, moment_.at), Duration(0));
@@ -320,7 +321,7 @@ class Snapshots::Writer {
         : key.end == End::expired && of_.log_.service().expiry == RecordExpiry::kept ? "taken as expired"
         : is_expired                                                                 ? "expired"
         : key.end == End::overwritten                                                ? "overwritten"
-        : key.end == End::deleted               ? std::string(of_.log_.record_words().was_deleted)
+        : key.end == End::deleted               ? std::string(recording_.account.record.was_deleted)
         : happens_at_end(FactKind::key_evicted) ? "evicted"
                                                 : "lost";
     Wordings text = {fmt::format("{}'s {} {}", name(owner), record_name(), how),
@@ -548,7 +549,8 @@ class Snapshots::Writer {
       if (one.check == Check::foreign_release && last != nullptr && title_for(*last) != title_for(one))
         has_both_foreign = true;
       last = &one;
-      if (moment_.at < one.at + one.lasted || moment_.at <= onset + 10ms * (one.lasted == Duration(0) ? 1 : 0) ||
+      const bool lingers = one.lasted == Duration(0) && one.check != Check::mutual_exclusion;
+      if (moment_.at < one.at + one.lasted || moment_.at <= onset + (lingers ? 10ms : 0ms) ||
           (one.lasted > Duration(0) && one.at + one.lasted >= story_.end))
         lasting.push_back(&one);
     }
@@ -622,7 +624,8 @@ class Snapshots::Writer {
 
   void add_link_faults() {
     std::map<std::size_t, std::set<std::size_t>> cut_from;
-    const auto add = [&](const std::vector<exports::Cut::Link>& links, bool is_cut, const std::string& label) {
+    const auto add = [&](const std::vector<exports::Cut::Link>& links, bool is_cut, const std::string& label,
+                         bool holds_all) {
       for (const exports::Cut::Link& link : links) {
         const std::size_t from = cast_.box_of(link.from), to = cast_.box_of(link.to);
         for (const auto& [one, other] : {std::pair(from, to), {to, from}})
@@ -632,19 +635,19 @@ class Snapshots::Writer {
           return std::minmax(one.from, one.to) == std::minmax(from, to);
         };
         if (std::none_of(out_.link_faults.begin(), out_.link_faults.end(), is_same))
-          out_.link_faults.push_back({from, to, is_cut, label});
+          out_.link_faults.push_back({from, to, is_cut, label, holds_all});
       }
     };
     std::vector<exports::Cut::Link> cut_links;
     for (const exports::Cut& cut : story_.cuts) {
       if (!is_active(cut.span, cut.lasts, cut.links.front(), FactKind::link_cut)) continue;
-      add(cut.links, !cut.is_held, cut.is_held ? "stalled" : "");
+      add(cut.links, !cut.is_held, cut.is_held ? "stalled" : "", cut.is_held);
       if (!cut.is_held) cut_links.insert(cut_links.end(), cut.links.begin(), cut.links.end());
     }
     add_partitions(cut_links);
     for (const exports::LinkChange& change : story_.link_changes)
       if (is_active(change.span, change.lasts, change.links.front(), FactKind::link_changed))
-        add(change.links, false, exports::describe_change(change));
+        add(change.links, false, exports::describe_change(change), change.loss_ppb == 1'000'000'000);
     for (const auto& [box, others] : cut_from) {
       // Between a client and a server, the client's note is enough.
       if (const Role role = cast_.boxes[box].role;

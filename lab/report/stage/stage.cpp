@@ -293,9 +293,7 @@ Stage draw_stage(picture::Sheet& sheet, const StageInput& input) {
     heights[i] = painter.height_for(stage.layout.boxes[i].width(), run.cast.boxes[i], stage.snapshot.boxes[i],
                                     run.snapshots.badges());
   stage.layout.shrink_to(heights);
-  if (!input.has_flights)
-    std::erase_if(stage.snapshot.link_faults,
-                  [](auto& one) { return one.label.starts_with("stalled") || one.label == "100 % loss"; });
+  if (!input.has_flights) std::erase_if(stage.snapshot.link_faults, [](auto& one) { return one.holds_all; });
   if (input.pointer) stage.pointed_at = target_at(*input.pointer, run.cast, stage.layout);
   StagePainter(sheet, input, stage).paint(moment);
   return stage;

@@ -26,6 +26,9 @@ inline Message message_of(const exports::Trip& trip, std::string label, std::siz
   return {trip.from, trip.to, std::move(label), hop, is_lost, trip.sent_fact, is_lost ? lost : trip.arrivals.front()};
 }
 
+/// "write, token 2" for a request that carries a fencing token, and else `label`.
+std::string label_with_token(const exports::Trip& trip, const std::string& label);
+
 enum class StepKind : std::uint8_t {
   // A client's request.
   acquire,
@@ -37,7 +40,6 @@ enum class StepKind : std::uint8_t {
   write,
   rejected_write,
   effect,
-  acknowledged,
   other_request,
   // What a client does.
   grant,
@@ -71,12 +73,13 @@ struct Step {
   ProcessId subject{};  ///< whom it is about
   std::string text;
   std::string detail;  ///< a second line: what was left out before it, a cause, a line of source
-  std::string cue;     ///< Telling::scripted: its sentence as the first release with courses had it
   picture::Tone tone = picture::Tone::plain;
   TrueTime begin{}, end{};
   std::size_t fact = 0;  ///< the last that the stage shows with it
   std::vector<Message> messages;
   const Violation* violation = nullptr;  ///< that it tells
+  account::Step told{};                  ///< without entries for a remark, the answer, or an application's step
+  std::size_t repeats = 0;               ///< it stands for so many that repeat an earlier step
 
   bool is_request() const { return kind <= StepKind::other_request; }
   /// It is injected, or ends what was.
@@ -84,11 +87,12 @@ struct Step {
 };
 
 enum class Telling : std::uint8_t {
-  /// For a lesson's script, which finds steps by their cues, and for progress, which counts them: neither may change.
-  /// It has every client, from the start.
-  scripted,
+  /// For a lesson's script: with every client, from the start, and without the verdict.
+  lesson,
   /// With every kind of fault, and the verdict. Of a long run, the part around its failure.
   full,
+  /// The same for a student, whose verdict has no notes for the scenario's author.
+  attempt,
   /// Those of `full` that matter most: the failure, or else the answer, is among the first `story_steps_max`.
   story
 };

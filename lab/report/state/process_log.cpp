@@ -123,7 +123,7 @@ bool ends_leadership(FactKind kind) {
 }
 
 bool is_traffic(FactKind kind) {
-  return (kind >= FactKind::message_sent && kind <= FactKind::command_executed) || kind > FactKind::write_started;
+  return (kind >= FactKind::message_sent && kind <= FactKind::command_executed) || kind > FactKind::cancelled;
 }
 
 bool is_failure(const Fact& fact) {
@@ -141,10 +141,7 @@ ProcessLog::ProcessLog(const Recording& recording)
     : recording_(recording),
       service_(*service_of(recording.scenario).words),
       changes_(recording.trace().processes().size() + 1),
-      checkpoints_(changes_.size(), {ProcessState()}),
-      requests_(changes_.size()) {
-  for (const exports::Exchange& exchange : recording.story.exchanges)
-    if (recording.trace().role_of(exchange.server) == Role::node) requests_[exchange.client.value].push_back(&exchange);
+      checkpoints_(changes_.size(), {ProcessState()}) {
   add_first_registers();
   find_full_ttls();
   for (const Fact& fact : recording.trace().facts())
@@ -208,13 +205,6 @@ void ProcessLog::find_full_ttls() {
   }
 }
 
-const RecordWords& ProcessLog::record_words() const {
-  static constexpr RecordWords keys;
-  for (const RecordWords& words : service_.records)
-    if (words.name == recording_.scene.record_name) return words;
-  return service_.records.empty() ? keys : service_.records.front();
-}
-
 ProcessState ProcessLog::after(ProcessId process, std::size_t fact, TrueTime at) const {
   const std::vector<Change>& changes = changes_[process.value];
   const auto count = static_cast<std::size_t>(
@@ -222,49 +212,17 @@ ProcessState ProcessLog::after(ProcessId process, std::size_t fact, TrueTime at)
       changes.begin());
   ProcessState state = checkpoints_[process.value][count / checkpoint_every];
   for (std::size_t i = count - count % checkpoint_every; i < count; ++i) apply(changes[i], state);
+  // No event marks the end of a waiter's record.
+  for (const Change& next : std::span(changes).subspan(count)) {
+    if (next.detail == nullptr || next.detail->at > at || next.detail->at == recording_.fact(next.fact).at) break;
+    apply(next, state);
+  }
   // In the very millisecond of its deadline a key still exists.
   if (service_.expiry == RecordExpiry::removed)
     end_keys(state, [&](const ProcessState::Key& key) {
       return key.ttl && state.left_of(*key.ttl, state.halt == Halt::crashed ? state.halted_at : at) <= -1ms;
     });
   return state;
-}
-
-Replies ProcessLog::replies_to(AcquisitionId call, Phase phase) const {
-  const Acquisition& served = *recording_.run.history.find(call);
-  const auto& end = phase == Phase::asking ? served.granted : served.released;
-  const std::size_t begin = phase == Phase::asking ? served.started.fact : served.release_started.fact;
-  const std::vector<exports::Trip>& trips = recording_.story.trips;
-  const std::vector<const exports::Exchange*>& all = requests_[served.client.value];
-  std::map<ProcessId, const exports::Exchange*> attempt;
-  const exports::Trip* before = nullptr;
-  for (auto one =
-           std::partition_point(all.begin(), all.end(), [&](auto* of) { return trips[of->trip].sent_fact < begin; });
-       one != all.end() && trips[(*one)->trip].sent_fact < end.fact; ++one) {
-    const exports::Trip& request = trips[(*one)->trip];
-    if (request.acquisition != call || (phase == Phase::asking && words_of(request.operation).use != Use::locking))
-      continue;
-    // A lock that goes from node to node may ask one several times in a row.
-    if (before != nullptr && (before->round != request.round ||
-                              (phase == Phase::asking && before->to != request.to && attempt.contains(request.to))))
-      attempt.clear();
-    before = &request;
-    attempt[request.to] = *one;
-  }
-  std::set<MessageId> unread;
-  // Of the replies of one instant, a client may need only the first.
-  for (std::size_t i = end.fact; i < recording_.fact_count() && recording_.fact(i).at == end.at; ++i)
-    if (const Fact& fact = recording_.fact(i); fact.kind == FactKind::message_delivered) unread.insert(fact.message);
-  Replies replies{.asked = attempt.size()};
-  for (const auto& [node, exchange] : attempt) {
-    if (!exchange->reply || exchange->end != exports::Exchange::End::answered || exchange->life.end > end.at) continue;
-    const Fact& reply = recording_.fact(trips[*exchange->reply].sent_fact);
-    if (unread.contains(reply.message) || (reply.outcome == Outcome::unknown && reply.extra == 0)) continue;
-    ++replies.received;
-    replies.positive += reply.outcome == Outcome::yes ? 1U : 0U;
-    replies.errors += reply.extra != 0 ? 1U : 0U;
-  }
-  return replies;
 }
 
 TrueTime ProcessLog::next_change(ProcessId server, Resource resource, std::size_t fact, TrueTime latest) const {

@@ -1,5 +1,5 @@
-// The state of each process after any fact of a run, found in a time that does not grow with the run. The stage, the
-// State tab and the narration show it, and tests/viz/oracle compares them with the simulator.
+// The state of each process after any fact of a run, found in a time that does not grow with the run. The stage and the
+// State tab show it, and tests/viz/oracle compares them with the simulator.
 #pragma once
 
 #include <array>
@@ -83,12 +83,6 @@ struct ProcessState {
   bool has_claim(Phase phase) const;
 };
 
-/// What a client has heard from the nodes that it asked in one attempt. A reply after its timeout does not count.
-struct Replies {
-  std::size_t asked = 0, received = 0;
-  std::size_t positive = 0, errors = 0;  ///< of those received
-};
-
 class ProcessLog {
  public:
   /// Needs: the recording outlives the log.
@@ -98,15 +92,12 @@ class ProcessLog {
   ProcessState after(ProcessId process, std::size_t fact, TrueTime at) const;
   /// When the server's key or register next changes hands or value after the instant of the fact, or `latest`.
   TrueTime next_change(ProcessId server, Resource resource, std::size_t fact, TrueTime latest) const;
-  /// To the last attempt before the grant, or before the release returns. Needs: the call came so far.
-  Replies replies_to(AcquisitionId call, Phase phase) const;
   const Recording& recording() const { return recording_; }
   /// Some process has the keys of several locks, or wants several locks, at once.
   bool has_several_locks() const { return has_several_locks_; }
   /// Some client asks for it as one of several holders.
   bool is_shared(Resource lock) const { return shared_locks_.contains(lock); }
   const ServiceWords& service() const { return service_; }
-  const RecordWords& record_words() const;
 
  private:
   struct Change {
@@ -129,7 +120,6 @@ class ProcessLog {
   std::map<std::pair<ProcessId, MessageId>, std::size_t> errors_;  // the facts that send them, by client and request
   std::string_view not_serving_;     // the state in which this service's servers restart, if it has one
   std::vector<Duration> full_ttls_;  // by index into Story::keys: as a client set it, also of a copy
-  std::vector<std::vector<const exports::Exchange*>> requests_;  // to nodes, by client
   std::set<Resource> shared_locks_;
   bool has_several_locks_ = false;
 };

@@ -1,24 +1,16 @@
-// The run told as a story: one sentence for each event that matters, with the numbers of this very run.
-//
-// Nothing is written by hand for a scenario: who asks, who is granted what and until when, whose clock says otherwise,
-// what stops, jumps or breaks, and what that leads to, all come from the trace and its verdicts.
+// A run as a list of sentences: the steps of its account, with retries and renewals folded.
 #pragma once
 
 #include <cstddef>
 #include <string>
 #include <vector>
 
+#include "lab/analysis/account/vocabulary.hpp"
 #include "lab/report/telling/told.hpp"
 
 namespace lockstep::picture {
 
-enum class Tone : std::uint8_t {
-  plain,   ///< an ordinary step
-  world,   ///< something goes wrong in the world: a pause, a crash, a clock
-  turn,    ///< belief and truth part: a lease ends unnoticed, a key is gone
-  danger,  ///< a violation
-  good     ///< a fence or a check prevented something
-};
+using account::Tone;
 
 struct Sentence {
   TrueTime at{};
@@ -27,8 +19,6 @@ struct Sentence {
   ProcessId who{};
   Tone tone{};
   std::string text;
-  std::size_t cause_begins = std::string::npos;  ///< in the text of a violation
-  std::string short_text{}, short_cause{};       ///< a violation's two parts, with rounded times
 };
 
 struct Narration {

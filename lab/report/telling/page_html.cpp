@@ -79,7 +79,8 @@ std::string page_html(const Recording& recording, Occasion occasion, const Json&
   if (!scenario.question.empty()) out += fmt::format("<p class=\"question\">{}</p>\n", xml_text(scenario.question));
   out += fmt::format("<figure>\n{}\n</figure>\n", still_svg(recording, {.has_heading = false}));
 
-  if (!recording.reason.empty()) out += fmt::format("<p class=\"how\">How: {}.</p>\n", xml_text(recording.reason));
+  if (const std::string reason = describe(recording.cause); !reason.empty())
+    out += fmt::format("<p class=\"how\">How: {}.</p>\n", xml_text(reason));
 
   if (!failure) out += "<h2>Verdicts</h2>\n";
   if (recording.verdict.passed())

@@ -13,18 +13,14 @@
 
 namespace lockstep::picture {
 
-class ProcessLog;
-
 /// References only: all of it outlives whoever looks at it.
 struct Told {
   const Trace& trace;
   const exports::Story& story;
+  const account::Account& account;
   const exports::Narrator& narrator;
   std::span<const Violation> violations;
   bool goes_on = false;  ///< the trace is only the beginning of a run
-  // Of the same run. A narration makes those that are missing.
-  const Recording* recording = nullptr;
-  const ProcessLog* log = nullptr;
 
   std::span<const Fact> facts() const { return trace.facts(); }
   std::string_view name(ProcessId process) const { return trace.name_of(process); }
@@ -48,9 +44,9 @@ struct Told {
   }
 };
 
-inline Told told(const Recording& recording, const ProcessLog* log = nullptr) {
-  return {recording.run.trace, recording.story, recording.narrator, recording.run.violations,
-          recording.trace().end() < TrueTime(recording.scenario.duration), &recording, log};
+inline Told told(const Recording& recording) {
+  return {recording.run.trace, recording.story, recording.account, recording.narrator, recording.run.violations,
+          recording.trace().end() < TrueTime(recording.scenario.duration)};
 }
 
 }  // namespace lockstep::picture

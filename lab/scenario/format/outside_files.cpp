@@ -51,8 +51,13 @@ void list_files_of(const Json& part, const std::string& folder, Json& listed) {
     if (!is_outside_folder(part[measurements_pointer()].get<std::string>(), folder)) return;
     Problems problems;
     const reading::Reading context{.scenario = {}, .problems = problems, .base_directory = folder};
-    if (const std::optional<Distribution> read = reading::read_distribution(JsonCursor(part, "", problems), context))
-      add(to_json(*read));
+    // Round trips are halved for a one-way delay, and an experiment may put the value in either place.
+    const auto read_at = [&](const char* pointer) {
+      return reading::read_distribution(JsonCursor(part, pointer, problems), context);
+    };
+    const std::optional<Distribution> whole = read_at(""), one_way = read_at("/one_way_delay");
+    if (whole) add(to_json(*whole));
+    if (one_way && one_way != whole) add(to_json(*one_way));
   } else if (part.is_structured()) {
     for (const Json& member : part) list_files_of(member, folder, listed);
   }

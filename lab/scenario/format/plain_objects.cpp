@@ -106,6 +106,9 @@ constexpr Word after_timeouts[] = {
     {"keep_connection", "it goes on using the connection, so its requests stay in order"},
     {"default", "as the lock's library does: see `lockstep list algorithms --json`"}};
 
+constexpr Word owner_ids[] = {{"task", "each client is an owner of its own"},
+                              {"process", "all tasks of the process give their locks one owner id"}};
+
 constexpr Setting client_rows[] = {
     setting<&ClientSpec::starts>("starts", "start time, sampled per client"),
     setting<&ClientSpec::starts_by>("starts_by", "the clock that \"starts\" refers to").one_of(starting_clocks).quiet(),
@@ -132,6 +135,9 @@ constexpr Setting client_rows[] = {
         .naming(NameOf::node).expecting("an array of nodes").by_default("all lock nodes").quiet(),
     setting<&ClientSpec::is_measured>("measured", "its acquires count in throughput, served, acquire latency and fairness")
         .say("", "not measured").quiet(),
+    setting<&ClientSpec::process>("process", "clients that name the same process are its tasks, and share its faults, clocks and links")
+        .naming(NameOf::itself).by_default("one of its own").quiet().say("a task of {process}"),
+    setting<&ClientSpec::owner_id>("owner_id", "whom a lock takes for its owner").one_of(owner_ids).quiet(),
     included<&ClientSpec::clock>(clock_settings),
     setting<&ClientSpec::site>("site", "the network site that hosts it")
         .naming(NameOf::site).quiet().say("in {site}").unwritten(),

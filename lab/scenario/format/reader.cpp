@@ -167,6 +167,7 @@ ReadResult read_values(const Json& json, std::string file, std::string base_dire
     read_jobs(root, reading);
     read_network(root, reading);
     read_algorithm(root, reading);
+    join_tasks(reading);
     read_faults(root, reading);
     read_expect(root, reading);
     read_choices(root, scenario);

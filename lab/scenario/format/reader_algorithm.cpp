@@ -7,7 +7,9 @@
 #include "lab/scenario/format/algorithm_options.hpp"
 #include "lab/scenario/format/reader_parts.hpp"
 #include "sim/services/list/services.hpp"
+#include "lab/input/limits.hpp"
 #include "lab/input/suggestion.hpp"
+#include "lab/input/units.hpp"
 
 namespace lockstep::reading {
 namespace {
@@ -43,11 +45,17 @@ void derive_timeout(const Algorithm& algorithm, LockOptions& options) {
   options.node_timeout = Duration(static_cast<std::int64_t>(timeout));
 }
 
-/// Of {"every": "ttl/3"}.
-void derive_renewal_interval(LockOptions& options) {
+/// Of {"every": "ttl/3"}, which `said` has under "extension". `at` is the algorithm.
+void derive_renewal_interval(const Json& said, const JsonCursor& at, LockOptions& options) {
   if (!options.extension || options.extension->every >= Duration(0)) return;
   if (options.ttl == LockOptions::no_ttl) return options.extension.reset();
-  options.extension->every = std::chrono::ceil<std::chrono::milliseconds>(std::max(options.ttl / 3, Duration(1)));
+  const std::string text = said.value(Json::json_pointer("/extension/every"), "");
+  const ShareOfTtl share = parse_share_of_ttl(text).value_or(ShareOfTtl());
+  const double ns = static_cast<double>(options.ttl.count()) * share.numerator / share.denominator;
+  if (ns > static_cast<double>(limits::any_duration.count()))
+    return at.expected("a renewal interval of at most " + format_duration(limits::any_duration), quote(text));
+  const Duration every(static_cast<std::int64_t>(ns));
+  options.extension->every = std::chrono::ceil<std::chrono::milliseconds>(std::max(every, Duration(1)));
 }
 
 void complain_of_unused(ObjectCursor& object, const Algorithm& algorithm) {
@@ -90,7 +98,7 @@ void read_own_algorithm(const Reading::OwnAlgorithm& own, Reading& reading) {
   complain_of_unused(object, *algorithm);
   read_settings(object, algorithm->settings, &options, reading);
   if (!says_timeout) derive_timeout(*algorithm, options);
-  derive_renewal_interval(options);
+  derive_renewal_interval(changes.contains("extension") ? changes : common, at, options);
   if (options.ttl == LockOptions::no_ttl) {  // there is nothing to extend, whatever the others do
     options.extension.reset();
     options.renewal = algorithm->defaults.renewal;
@@ -129,7 +137,7 @@ void read_common_algorithm(ObjectCursor& root, Reading& reading) {
   const bool says_timeout = object.has("node_timeout");
   read_settings(object, algorithm != nullptr ? algorithm->settings : lock_settings, &options, reading);
   if (algorithm != nullptr && !says_timeout) derive_timeout(*algorithm, options);
-  derive_renewal_interval(options);
+  derive_renewal_interval(at->value(), *at, options);
   add_demands(options, reading.demands);
   read_place(object, reading);
 }

@@ -1,4 +1,6 @@
 // Clients and their steps; populations, which are many clients with the same steps.
+#include <algorithm>
+#include <iterator>
 #include <set>
 
 #include "lab/input/limits.hpp"
@@ -51,12 +53,47 @@ void read_lock_use(const JsonCursor& at, Step& step, Script& script) {
   script.locks_used.push_back({at, *name});
 }
 
-std::optional<Step> read_step(const JsonCursor& at, Reading& reading, Script& script) {
+/// The lock of a step, or each of an array.
+std::vector<JsonCursor> locks_at(const JsonCursor& at) {
+  if (!at.is_array()) return {at};
+  std::vector<JsonCursor> locks = at.elements().value_or(std::vector<JsonCursor>());
+  if (locks.empty()) at.expected("at least one lock");
+  std::set<std::string> seen;
+  for (const JsonCursor& lock : locks)
+    if (lock.is_text() && !seen.insert(lock.value().get<std::string>()).second)
+      lock.expected("each lock once", describe(lock.value()) + " again");
+  return locks;
+}
+
+/// One step like `step` for each lock at `at`. Releases come in reverse order.
+std::vector<Step> read_locks(const JsonCursor& at, const Step& step, Reading& reading, Script& script) {
+  std::vector<Step> steps;
+  for (const JsonCursor& lock : locks_at(at)) {
+    Step& one = steps.emplace_back(step);
+    if (step.kind == StepKind::acquire) {
+      read_acquired_lock(lock, one, reading);
+      if (!one.name.empty()) script.acquired.insert(one.name);
+      one.joins_previous = steps.size() > 1;
+    } else if (step.always) {
+      one.name = lock.text("the name of a lock").value_or("");
+      if (!one.name.empty() && !is_name(one.name)) lock.expected(std::string(a_name));
+    } else {
+      read_lock_use(lock, one, script);
+    }
+  }
+  if (step.kind == StepKind::release) std::reverse(steps.begin(), steps.end());
+  if (step.kind == StepKind::acquire && steps.size() > 1)
+    reading.notes.insert("An acquire of several locks takes them one after the other, and not in one atomic request.");
+  return steps;
+}
+
+/// Several if it names several locks, and none if it cannot be read.
+std::vector<Step> read_step(const JsonCursor& at, Reading& reading, Script& script) {
   std::vector<std::string> kinds;
   for (const StepWord& word : step_words()) kinds.emplace_back(word.name);
   if (!at.is_object()) {
     at.expected("a step such as {\"acquire\": \"file\"}");
-    return std::nullopt;
+    return {};
   }
   const StepWord* word = nullptr;
   for (const StepWord& candidate : step_words()) {
@@ -64,7 +101,7 @@ std::optional<Step> read_step(const JsonCursor& at, Reading& reading, Script& sc
     if (word != nullptr) {
       at.expected("one action per step",
                   "\"" + std::string(word->name) + "\" and \"" + std::string(candidate.name) + "\" in one step");
-      return std::nullopt;
+      return {};
     }
     word = &candidate;
   }
@@ -73,7 +110,7 @@ std::optional<Step> read_step(const JsonCursor& at, Reading& reading, Script& sc
     const std::string first = json.empty() ? "" : json.begin().key();
     at.expected("a step (" + list_of(kinds) + ")", json.empty() ? "an empty object" : "one with " + quote(first),
                 suggest(first, kinds).value_or(""));
-    return std::nullopt;
+    return {};
   }
   ObjectCursor object(at, word->object);
   const JsonCursor value = *object.take(word->name);
@@ -81,8 +118,6 @@ std::optional<Step> read_step(const JsonCursor& at, Reading& reading, Script& sc
   step.kind = word->kind;
   switch (word->kind) {
     case StepKind::acquire:
-      read_acquired_lock(value, step, reading);
-      if (!step.name.empty()) script.acquired.insert(step.name);
       if (const auto refused = object.take("if_refused")) {
         step.if_refused = static_cast<IfRefused>(refused->word(names_of(if_refused_words())).value_or(0));
       }
@@ -120,16 +155,9 @@ std::optional<Step> read_step(const JsonCursor& at, Reading& reading, Script& sc
       step.name = resolve_store(value, reading).value_or("");
       break;
     case StepKind::extend:
-      read_lock_use(value, step, script);
       break;
     case StepKind::release:
       if (const auto always = object.take("always")) step.always = always->boolean().value_or(false);
-      if (step.always) {
-        step.name = value.text("the name of a lock").value_or("");
-        if (!step.name.empty() && !is_name(step.name)) value.expected(std::string(a_name));
-      } else {
-        read_lock_use(value, step, script);
-      }
       break;
     case StepKind::loop: {
       const std::size_t before = at.problems().count();
@@ -143,7 +171,9 @@ std::optional<Step> read_step(const JsonCursor& at, Reading& reading, Script& sc
     }
   }
   object.finish();
-  return step;
+  if (step.kind == StepKind::acquire || step.kind == StepKind::extend || step.kind == StepKind::release)
+    return read_locks(value, step, reading, script);
+  return {std::move(step)};
 }
 
 std::vector<Step> read_steps(const JsonCursor& at, Reading& reading, Script& script) {
@@ -155,12 +185,10 @@ std::vector<Step> read_steps(const JsonCursor& at, Reading& reading, Script& scr
   if (elements->empty()) at.expected("at least one step");
   std::vector<Step> steps;
   for (const JsonCursor& element : *elements) {
-    ++script.steps;
-    if (auto step = read_step(element, reading, script)) {
-      steps.push_back(std::move(*step));
-    } else {
-      script.complete = false;
-    }
+    std::vector<Step> read = read_step(element, reading, script);
+    script.steps += read.size();
+    script.complete = script.complete && !read.empty();
+    std::move(read.begin(), read.end(), std::back_inserter(steps));
   }
   return steps;
 }
@@ -193,9 +221,8 @@ void read_common(ObjectCursor& object, Reading& reading, ClientSpec& client) {
 std::vector<Step> short_form(ObjectCursor& object, Reading& reading, Script& script, bool is_once) {
   Step loop;
   loop.kind = StepKind::loop;
-  Step acquire{.kind = StepKind::acquire, .if_refused = is_once ? IfRefused::stop : IfRefused::next_round};
-  read_acquired_lock(*object.take("lock"), acquire, reading);
-  if (!acquire.name.empty()) script.acquired.insert(acquire.name);
+  const Step like{.kind = StepKind::acquire, .if_refused = is_once ? IfRefused::stop : IfRefused::next_round};
+  const std::vector<Step> acquires = read_locks(*object.take("lock"), like, reading, script);
   const auto add = [&loop](StepKind kind, const std::string& name, const Distribution& duration) {
     Step step;
     step.kind = kind;
@@ -206,7 +233,7 @@ std::vector<Step> short_form(ObjectCursor& object, Reading& reading, Script& scr
   if (const auto think = object.take("think")) {
     if (const auto duration = read_distribution(*think, reading)) add(StepKind::sleep, "", *duration);
   }
-  loop.body.push_back(acquire);
+  loop.body.insert(loop.body.end(), acquires.begin(), acquires.end());
   std::optional<std::string> register_used;
   if (const auto at = object.take("read_modify_write")) {
     register_used = resolve_register(*at, reading);
@@ -220,7 +247,7 @@ std::vector<Step> short_form(ObjectCursor& object, Reading& reading, Script& scr
     if (const auto duration = read_distribution(*hold, reading)) add(StepKind::work, "", *duration);
   }
   if (register_used) add(StepKind::write, *register_used, {});
-  add(StepKind::release, acquire.name, {});
+  for (auto acquire = acquires.rbegin(); acquire != acquires.rend(); ++acquire) add(StepKind::release, acquire->name, {});
   script.steps = loop.body.size() + 1;
   return is_once ? loop.body : std::vector{loop};
 }
@@ -280,6 +307,7 @@ void read_population(const JsonCursor& at, const std::optional<std::string>& key
       does->expected("steps that end, since each arrival runs them", "a loop without \"times\"");
   } else if (object.has("lock")) {
     client.does = short_form(object, reading, script, size.is_endless || object.has("rate"));
+    check_drawn_locks(*object.take("lock"), client.does);
   } else {
     for (const std::string& short_key : present) object.take(short_key);
     object.missing(present.empty() ? "does" : "lock",
@@ -311,6 +339,7 @@ void read_population(const JsonCursor& at, const std::optional<std::string>& key
     reading.scenario.clients.push_back(client);
   }
   note_own_algorithm(own_algorithm, first, reading);
+  note_tasks(at, first, reading);
 }
 
 }  // namespace
@@ -350,6 +379,7 @@ void read_clients(ObjectCursor& root, Reading& reading) {
     if (declare(client.name, Role::client, client.site, member.value, reading)) {
       reading.scenario.clients.push_back(std::move(client));
       if (object) note_own_algorithm(object.take("algorithm"), reading.scenario.clients.size() - 1, reading);
+      note_tasks(member.value, reading.scenario.clients.size() - 1, reading);
     }
   }
 }

@@ -270,7 +270,8 @@ std::optional<Distribution> read_empirical(const JsonCursor& at, const Reading& 
   if (!object) return std::nullopt;
   const auto file_at = need(object, "file", "the name of a CSV file");
   const std::size_t before = at.problems().count();
-  const MeasurementOptions options = read_measurement_options(object);
+  MeasurementOptions options = read_measurement_options(object);
+  options.wants_one_way_delays = at.pointer().ends_with("/one_way_delay/empirical");
   const auto file = file_at ? file_at->text("the name of a CSV file") : std::nullopt;
   const auto path = file ? measurements_path(*file_at, *file, reading.base_directory) : std::nullopt;
   if (!path || at.problems().count() != before) return std::nullopt;

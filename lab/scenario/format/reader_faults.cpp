@@ -192,6 +192,7 @@ std::vector<std::vector<std::string>> read_groups(const JsonCursor& at, const Re
   }
   std::vector<std::vector<std::string>> groups;
   std::set<std::string> seen;
+  std::map<std::string, std::size_t> group_of;  // by the process that runs them: its tasks share its links
   bool good = true;
   for (const JsonCursor& element : *elements) {
     std::vector<std::string>& group = groups.emplace_back();
@@ -212,6 +213,12 @@ std::vector<std::vector<std::string>> read_groups(const JsonCursor& at, const Re
           good = false;
           break;
         }
+        const std::string& host = process_running(process, reading);
+        if (group_of.try_emplace(host, groups.size()).first->second != groups.size()) {
+          name.expected("all tasks of a process in one group", quote(process) + " apart from the rest of " + quote(host));
+          good = false;
+          break;
+        }
         group.push_back(process);
       }
     }
@@ -220,7 +227,7 @@ std::vector<std::vector<std::string>> read_groups(const JsonCursor& at, const Re
   if (groups.size() == 1) {
     std::vector<std::string>& others = groups.emplace_back();
     for (const std::string& process : reading.process_names) {
-      if (seen.find(process) == seen.end()) others.push_back(process);
+      if (!group_of.contains(process_running(process, reading))) others.push_back(process);
     }
     if (others.empty()) at.expected("a process outside the only group", "none");
   }
@@ -232,13 +239,13 @@ std::optional<std::vector<std::string>> read_aim(const JsonCursor& at, Roles rol
   const std::string name = at.is_text() ? at.value().get<std::string>() : "";
   const auto aim = std::find(fault_aim_names.begin() + 1, fault_aim_names.end(), name) - fault_aim_names.begin();
   if (aim == std::ssize(fault_aim_names) || reading.processes.contains(name) || reading.populations.contains(name) ||
-      reading.sites.contains(name))
+      reading.sites.contains(name) || reading.shared_processes.contains(name))
     return std::nullopt;
   fault.aim = static_cast<FaultAim>(aim);
   const Scenario& scenario = reading.scenario;
   std::vector<std::string> names;
   if (fault.aim == FaultAim::holder) {
-    if (roles != Roles::any) at.expected("a server", "\"holder\", which is a client");
+    if (roles == Roles::servers) at.expected("a server", "\"holder\", which is a client");
     for (const ClientSpec& client : scenario.clients) names.push_back(client.name);
     return names;
   }
@@ -247,7 +254,9 @@ std::optional<std::vector<std::string>> read_aim(const JsonCursor& at, Roles rol
     names.push_back(node.name);
     has_replica |= !original_of(scenario, node).empty();
   }
-  if (names.size() > 1 && !has_replica)
+  if (roles == Roles::clients)
+    at.expected("a client", quote(name) + ", which is a node");
+  else if (names.size() > 1 && !has_replica)
     at.expected("the name of a node", quote(name) + ", but these nodes are independent of each other");
   else if (names.size() == 1 && fault.aim == FaultAim::follower)
     at.expected("the name of a process", "\"follower\", but there is only one node");
@@ -316,6 +325,9 @@ void read_what(ObjectCursor& object, const FaultWord& word, FaultSpec& fault, Re
       break;
     case FaultTarget::server:
       fault.processes = read_targets(value, Roles::servers, fault, reading);
+      break;
+    case FaultTarget::client:
+      fault.processes = read_targets(value, Roles::clients, fault, reading);
       break;
     case FaultTarget::link:
       if (word.kind == FaultKind::loss) {
@@ -400,6 +412,7 @@ void read_what(ObjectCursor& object, const FaultWord& word, FaultSpec& fault, Re
     case FaultKind::stall:
     case FaultKind::power_loss:
     case FaultKind::shutdown:
+    case FaultKind::cancel:
       break;
   }
   object.finish("with \"" + kind + "\"");

@@ -89,6 +89,7 @@ void read_jobs(ObjectCursor& root, Reading& reading) {
     members.push_back(worker.name);
     scenario.clients.push_back(std::move(worker));
   }
+  note_tasks(*at, jobs.first_worker, reading);
   if (jobs.lock == JobLock::all) reading.locks.insert(job_lock_name(jobs, 1));
   scenario.jobs = std::move(jobs);
 }

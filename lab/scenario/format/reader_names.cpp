@@ -74,6 +74,8 @@ std::optional<std::vector<std::string>> resolve(const JsonCursor& at, Roles role
     if (roles == Roles::any || roles == Roles::clients) {
       const auto population = reading.populations.find(name);
       if (population != reading.populations.end()) return population->second;
+      const auto shared = reading.shared_processes.find(name);
+      if (shared != reading.shared_processes.end()) return shared->second;
     }
     if (sites_too) {
       const auto site = reading.sites.find(name);
@@ -101,6 +103,7 @@ std::optional<std::vector<std::string>> resolve(const JsonCursor& at, Roles role
   }
   if (roles == Roles::any || roles == Roles::clients) {
     for (const auto& [name, members] : reading.populations) candidates.push_back(name);
+    for (const auto& [name, tasks] : reading.shared_processes) candidates.push_back(name);
   }
   if (sites_too) {
     for (const auto& [name, members] : reading.sites) candidates.push_back(name);

@@ -43,13 +43,15 @@ void read_switches(ObjectCursor& object, Reading& reading) {
   }
 }
 
-/// A host of the network: a process or a switch.
+/// A host of the network: a process or a switch. Any task of a shared process stands for it.
 std::optional<std::string> resolve_host(const JsonCursor& at, const Reading& reading) {
   if (at.is_text()) {
     const std::string& name = at.value().get_ref<const std::string&>();
     if (reading.processes.find(name) != reading.processes.end() ||
         reading.switches.find(name) != reading.switches.end())
       return name;
+    if (const auto shared = reading.shared_processes.find(name); shared != reading.shared_processes.end())
+      return shared->second.front();
   }
   std::vector<std::string> candidates = reading.process_names;
   candidates.insert(candidates.end(), reading.switches.begin(), reading.switches.end());

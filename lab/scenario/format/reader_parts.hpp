@@ -39,6 +39,14 @@ struct Reading {
     std::size_t first, count;  ///< among the scenario's clients
   };
   std::vector<OwnAlgorithm> own_algorithms;
+  /// A client or population that names a process, or an owner id.
+  struct Tasks {
+    JsonCursor at;
+    std::size_t first, count;  ///< among the scenario's clients
+  };
+  std::vector<Tasks> tasks;
+  std::map<std::string, std::vector<std::string>, std::less<>> shared_processes;  ///< their tasks
+  std::map<std::string, std::string, std::less<>> shared_process_of;              ///< and the other way round
   Json common_algorithm = Json::object();  ///< what the file says of it
   Demands demands;                               ///< what the lock service is asked for
   bool reads_stores = true;                      ///< false when the stores could not be read: names are not judged then
@@ -87,6 +95,14 @@ void read_acquired_lock(const JsonCursor& at, Step& step, Reading& reading);
 /// A release must tell which lock of a set it means.
 void check_drawn_locks(const JsonCursor& at, const std::vector<Step>& steps);
 
+// reader_tasks.cpp
+/// `at` describes the clients from `first` on, which were added last.
+void note_tasks(const JsonCursor& at, std::size_t first, Reading& reading);
+/// Gives each task what another task says of their process. After the network and the algorithm.
+void join_tasks(Reading& reading);
+/// The name of the process in which a client or server runs.
+const std::string& process_running(const std::string& name, const Reading& reading);
+
 // reader_jobs.cpp
 /// After all other clients.
 void read_jobs(ObjectCursor& root, Reading& reading);
@@ -104,7 +120,7 @@ void read_faults(ObjectCursor& root, Reading& reading);
 void read_expect(ObjectCursor& root, Reading& reading);
 
 // reader_names.cpp
-/// Who is meant by a name: a process, or all of a population. Nothing, with a problem that lists the candidates, when
+/// Who is meant by a name: a process, all of a population, or all tasks of a shared process. Nothing, with a problem that lists the candidates, when
 /// nobody is; `roles` says who is eligible, and `sites_too` whether a site may stand for those in it.
 enum class Roles : std::uint8_t { any, clients, nodes, servers };
 std::optional<std::vector<std::string>> resolve(const JsonCursor& at, Roles roles, bool sites_too,

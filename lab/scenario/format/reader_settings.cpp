@@ -43,6 +43,12 @@ void read_duration(const JsonCursor& at, const Setting& row, Duration& value) {
     value = Duration(row.special);
     return;
   }
+  if (const std::string text = row.may_be_share_of_ttl && at.is_text() ? at.value().get<std::string>() : "";
+      text.find("ttl") != std::string::npos || text.find("TTL") != std::string::npos || parse_share_of_ttl(text)) {
+    if (!parse_share_of_ttl(text)) return at.expected(R"(a duration, or a share of the TTL such as "ttl/3" or "0.4*ttl")");
+    value = Duration(-1);
+    return;
+  }
   const auto read = row.negative ? at.signed_duration() : row.zero ? at.duration() : at.positive_duration();
   if (!read) return;
   if (row.whole_seconds && *read % 1s != Duration(0)) at.expected("a whole number of seconds");

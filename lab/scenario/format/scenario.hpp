@@ -106,6 +106,7 @@ struct Step {
   std::vector<Step> body;            ///< loop
   bool shared = false;               ///< acquire: in shared mode, as a reader
   LockChoice one_of{};               ///< acquire
+  bool joins_previous = false;       ///< acquire: a further lock of the step before; the client gets all of them or none
 
   friend bool operator==(const Step&, const Step&) = default;
 };
@@ -130,6 +131,9 @@ enum class StartsBy : std::uint8_t { true_time, wall_clock };
 /// What becomes of the connection to a node when a request times out.
 enum class AfterTimeout : std::uint8_t { reconnect, keep_connection, by_lock };
 
+/// Whom a lock takes for its owner.
+enum class OwnerId : std::uint8_t { task, process };
+
 struct ClientSpec {
   std::string name;
   std::string site;
@@ -147,6 +151,9 @@ struct ClientSpec {
   std::vector<Step> does;
   bool is_measured = true;
   AfterTimeout after_timeout = AfterTimeout::by_lock;
+  /// Clients with the same one are its tasks, and have the same clock, site and owner_id. Empty: it is a process by itself.
+  std::string process{};
+  OwnerId owner_id = OwnerId::task;
 
   friend bool operator==(const ClientSpec&, const ClientSpec&) = default;
 };

@@ -106,8 +106,11 @@ Json schema_of(Shape shape) {
     case Shape::name:
     case Shape::lock_name:
       return refer_to("name");
-    case Shape::lock_or_set:
-      return {{"anyOf", {refer_to("name"), refer_to(ObjectKind::lock_set)}}};
+    case Shape::lock_or_set: {
+      Json several = array_of({{"anyOf", {refer_to("name"), refer_to(ObjectKind::lock_set)}}});
+      several["minItems"] = 1;
+      return {{"anyOf", {refer_to("name"), refer_to(ObjectKind::lock_set), std::move(several)}}};
+    }
     case Shape::flag:
       return type("boolean");
     case Shape::natural:
@@ -141,6 +144,7 @@ Json schema_of(Shape shape) {
       return words(if_refused_words());
     case Shape::data:
       return words(data_words());
+    case Shape::locks:
     case Shape::processes: {
       Json several = array_of(type("string"));
       several["minItems"] = 1;
@@ -275,6 +279,10 @@ Json schema_of(const Setting& row) {
       return number(row.least, row.most);
     case ValueType::duration: {
       Json length = refer_to(row.is_rate ? "rate" : row.negative ? "signed_duration" : "duration");
+      if (row.may_be_share_of_ttl) {
+        Json share = {{"type", "string"}, {"pattern", "^[0-9. */]*[tT][tT][lL][0-9. */]*$"}, {"examples", Json::array({"ttl/3"})}};
+        return {{"anyOf", {std::move(length), std::move(share)}}};
+      }
       if (row.special_word.empty()) return length;
       return {{"anyOf", {std::move(length), {{"const", row.special_word}}}}};
     }

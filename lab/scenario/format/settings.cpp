@@ -150,6 +150,7 @@ std::string words_of_action(const FaultSpec& fault) {
     case FaultKind::power_loss:
     case FaultKind::shutdown:
     case FaultKind::slow_command:
+    case FaultKind::cancel:
       break;
   }
   if (fault.own.object() != nullptr) text += ", " + told(*fault.own.settings(), fault.own.object());

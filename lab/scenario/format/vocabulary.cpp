@@ -121,7 +121,7 @@ constexpr Setting population_keys[] = {
 };
 
 constexpr Setting step_acquire_keys[] = {
-    {"acquire", Shape::lock_or_set, "", "the lock, or a set of which it draws one"},
+    {"acquire", Shape::lock_or_set, "", "the lock, a set of which it draws one, or an array of them"},
     {"if_refused", Shape::if_refused, "\"stop\"", "what the client does when the acquire fails"},
     {"within", Shape::duration, "no limit",
      "acquire timeout, on the client's monotonic clock; 0s: try once without waiting"},
@@ -149,9 +149,9 @@ constexpr Setting step_take_keys[] = {
 };
 constexpr Setting step_raise_fence_keys[] = {
     {"raise_fence", Shape::store, "", "a register, or a store for its namesake or first register; it rejects lower fencing tokens from then on"}};
-constexpr Setting step_extend_keys[] = {{"extend", Shape::lock, "", "a lock that the client has acquired"}};
+constexpr Setting step_extend_keys[] = {{"extend", Shape::locks, "", "a lock that the client has acquired, or an array"}};
 constexpr Setting step_release_keys[] = {
-    {"release", Shape::lock, "", "a lock that the client has acquired"},
+    {"release", Shape::locks, "", "a lock that the client has acquired, or an array"},
     {"always", Shape::flag, "false",
      "send the release even if the lock was not granted, as a careless \"finally\" does"},
 };
@@ -199,6 +199,7 @@ constexpr Setting fault_keys[] = {
      "\"on_shutdown\""},
     {"slow_command", Shape::processes, "",
      "what: one command (KEYS *, a large DEL) blocks the server \"for\" that long; others queue behind it"},
+    {"cancel", Shape::processes, "", "what: a client's task is cancelled where it waits, and releases the locks that it holds"},
     {"", ValueType::own, ""},  // what only one lock service knows
     {"for", Shape::distribution, "until the run ends", "duration of the fault"},
     {"times", Shape::factor, "", "slow, slow_link, slow_server: the factor; required there"},
@@ -283,7 +284,7 @@ constexpr Setting pareto_keys[] = {
     Setting{"alpha", Shape::number, "", "tail index: the fraction of values above x is (min/x)^alpha"}.required(),
 };
 constexpr Setting empirical_keys[] = {
-    Setting{"file", Shape::text, "", "a CSV or TSV file, GC log or Prometheus metric, relative to the scenario's folder"}.required(),
+    Setting{"file", Shape::text, "", "a CSV or TSV file, GC log, Prometheus metric or output of ping, relative to the scenario's folder"}.required(),
     {"unit", Shape::unit, "", "the unit of numbers that have none; without it, the header must name one"},
     {"column", Shape::column, "", "a column's header or number (the first is 1), or a histogram's name and labels"},
     {"decimal", Shape::text, "", "the decimal mark, \".\" or \",\", where the numbers leave it open"},
@@ -398,6 +399,8 @@ constexpr FaultWord faults[] = {
                                                             "its data first"},
     {"slow_command", FaultKind::slow_command, FaultTarget::server,
      "one command blocks a node or store, and the others queue behind it"},
+    {"cancel", FaultKind::cancel, FaultTarget::client,
+     "a client's task is cancelled where it waits, and releases the locks that it holds"},
 };
 
 constexpr TriggerWord triggers[] = {
@@ -624,7 +627,7 @@ std::span<const FaultWord> fault_words() {
 bool is_instant(FaultKind kind) {
   const OwnFault* const own = own_fault(kind);
   return kind == FaultKind::restart || kind == FaultKind::step_clock || kind == FaultKind::slew_clock ||
-         (own != nullptr && own->is_instant);
+         kind == FaultKind::cancel || (own != nullptr && own->is_instant);
 }
 
 std::span<const TriggerWord> trigger_words() { return triggers; }

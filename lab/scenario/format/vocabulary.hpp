@@ -84,7 +84,8 @@ enum class Shape : std::uint8_t {
   empirical,
   column,
   unit,
-  lock_or_set,
+  lock_or_set,  ///< or an array of them
+  locks,        ///< one name, or an array
 };
 
 /// The kinds of objects that a scenario is made of.
@@ -167,6 +168,7 @@ std::span<const StepWord> step_words();
 enum class FaultTarget : std::uint8_t {
   process,
   server,
+  client,
   link,
   node,  ///< kinds of one service
   lock   ///< the same, and "to" says which node

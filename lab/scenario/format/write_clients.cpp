@@ -62,7 +62,16 @@ Json step_of(const Step& step) {
 
 Json steps_of(const std::vector<Step>& steps) {
   Json array = Json::array();
-  for (const Step& step : steps) array.push_back(step_of(step));
+  for (const Step& step : steps) {
+    Json written = step_of(step);
+    if (!step.joins_previous || array.empty() || !array.back().contains("acquire")) {
+      array.push_back(std::move(written));
+      continue;
+    }
+    Json& locks = array.back()["acquire"];
+    if (!locks.is_array()) locks = Json::array({locks});
+    locks.push_back(std::move(written["acquire"]));
+  }
   return array;
 }
 
@@ -110,7 +119,7 @@ void write_clients(const Scenario& scenario, Json& root) {
   for (const StoreSpec& store : scenario.stores) taken.insert(store.name);
   for (const SiteSpec& site : scenario.network.sites) taken.insert(site.name);
   for (const std::string& name : scenario.network.switches) taken.insert(name);
-  for (const ClientSpec& client : scenario.clients) taken.insert(client.name);
+  for (const ClientSpec& client : scenario.clients) taken.insert({client.name, client.process});
 
   // Populations come after the clients, so only what stands at the end can be one.
   struct Group {

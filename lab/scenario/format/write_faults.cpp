@@ -111,6 +111,7 @@ Json to_json(const FaultSpec& fault) {
     case FaultKind::power_loss:
     case FaultKind::shutdown:
     case FaultKind::slow_command:
+    case FaultKind::cancel:
     case FaultKind::stop:
     case FaultKind::partition:
     case FaultKind::loss:

@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "algorithms/registry.hpp"
-#include "lab/analysis/tested_cause/tested_cause.hpp"
+#include "lab/analysis/cause/tested_cause.hpp"
 #include "lab/analysis/verdict.hpp"
 #include "lab/input/units.hpp"
 #include "lab/scenario/format/settings.hpp"
@@ -145,15 +145,14 @@ class FailureExplainer {
   void examine_settings() {
     const Run& baseline = lab_.baseline();
     const Violation& violation = baseline.violations.at(failure_.violation);
-    const Cause cause = cause_of(baseline.trace, exports::Story(baseline.trace, baseline.history), violation);
     for (const ProcessId client : violation.clients) {
-      const auto is_its_expiry = [client](const Evidence& one) {
-        return one.kind == Evidence::Kind::expiry && one.who == client;
+      const auto has_overrun = [&](const Acquisition& call) {
+        return call.client == client && call.granted.at <= violation.at && call.valid_to < call.belief_ended.at;
       };
       const std::string name(lab_.baseline().trace.name_of(client));
       examine_clock(pointer_to("/clients", name), name);
       if (failure_.mechanism == Mechanism::work_outlasted_lease &&
-          std::any_of(cause.evidence.begin(), cause.evidence.end(), is_its_expiry))
+          std::any_of(baseline.history.acquisitions().begin(), baseline.history.acquisitions().end(), has_overrun))
         examine_work(name);
     }
     for (const NodeSpec& node : scenario_.nodes) examine_clock(pointer_to("/nodes/override", node.name), node.name);

@@ -263,7 +263,11 @@ std::vector<std::string> summary_sentences(const Explanation& explanation, bool 
   if (lacks_remedy) add_alternatives(lines, "The result is inconclusive", inconclusive);
   add_alternatives(lines, "No safe value was found", unbounded);
   add_alternatives(lines, "The search could not decide on a limit", undecided);
-  if (lacks_remedy) lines.emplace_back("A different lock or a restructured client program may still help.");
+  if (const Cause& cause = explanation.failure.steps; lacks_remedy && !cause.steps.empty()) {
+    const std::size_t wrong = wrong_step_of(cause);
+    lines.insert(lines.begin() + 1,
+                 fmt::format("The run goes wrong at step {}, {}.", wrong + 1, cause.steps[wrong].brief));
+  }
   return lines;
 }
 

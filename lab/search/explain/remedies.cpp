@@ -15,24 +15,13 @@
 namespace lockstep {
 namespace {
 
-/// Of the same service, that promises what this one does; nullptr: there is none.
-const Algorithm* usual_lock_like(const LockOptions& lock) {
-  const Algorithm& own = *find_algorithm(lock.name);
-  if (own.others_max != nullptr || own.is_latch || own.grants_once || own.is_election) return nullptr;
-  for (const Algorithm& other : algorithms())
-    if (other.is_usual && other.service == own.service && other.majority == own.majority &&
-        (own.uses("ttl") || own.blocks == nullptr))
-      return &other;
-  return nullptr;
-}
-
 /// A `raise_fence` before each read that is made under a lock.
 Json with_fenced_reads(const Json& steps, int locks_held) {
   Json fenced = Json::array();
   for (Json step : steps) {
     if (step.contains("raise_fence")) return steps;
-    if (step.contains("acquire")) ++locks_held;
-    if (step.contains("release")) --locks_held;
+    for (const auto& [key, change] : {std::pair("acquire", 1), {"release", -1}})
+      if (step.contains(key)) locks_held += change * (step[key].is_array() ? static_cast<int>(step[key].size()) : 1);
     if (step.contains("loop")) step["loop"] = with_fenced_reads(step["loop"], locks_held);
     if (step.contains("read") && locks_held > 0) fenced.push_back(Json{{"raise_fence", step["read"]}});
     fenced.push_back(std::move(step));
@@ -93,7 +82,7 @@ class RemedyList {
     if (!is_liveness(failure_.check)) add_holder_remedies();
     add_lock_remedies();
     add_defaults();
-    add_siblings();
+    add_database_time();
     add_server_remedies();
     add_more_nodes();
     return std::move(remedies_);
@@ -196,29 +185,16 @@ class RemedyList {
           {"/algorithm/extension", Json{{"every", format_duration(every)}}}}});
   }
 
-  /// The lock's version that has a known fix, and the usual lock of its service. They keep the options that they have
-  /// too.
-  void add_siblings() {
-    // What a user's lock promises shows only in a run.
-    bool has_tokens = algorithm_.has_tokens;
-    if (algorithm_.terms_are_declared)
-      for (const Run done = run(scenario_); const Acquisition& one : done.history.acquisitions()) {
-        if (one.others_max > 0) return;
-        has_tokens = has_tokens || one.fencing;
-      }
-    std::vector<const Algorithm*> siblings;
-    if (const Algorithm* fixed = find_algorithm(lock_.name + "-db-time")) siblings.push_back(fixed);
-    const Algorithm* usual = usual_lock_like(lock_);
-    if (usual != nullptr && usual->name != lock_.name && !has_set_token_) siblings.push_back(usual);
+  /// The lock's version that takes the time from its database. It keeps the options that it has too.
+  void add_database_time() {
+    const Algorithm* const version = find_algorithm(lock_.name + "-db-time");
+    if (version == nullptr) return;
     const Json own = source_.value("algorithm", Json()).is_object() ? source_.at("algorithm") : Json::object();
-    for (const Algorithm* sibling : siblings) {
-      Json lock = {{"name", sibling->name}};
-      for (const auto& option : own.items())
-        if (sibling->uses(option.key())) lock[option.key()] = option.value();
-      if (has_ttl() && sibling->uses("ttl")) lock["ttl"] = format_duration(lock_.ttl);
-      if (has_tokens && sibling->uses("fencing")) lock["fencing"] = true;
-      add(fmt::format("with the lock {}", sibling->name), {{"/algorithm", lock}});
-    }
+    Json lock = {{"name", version->name}};
+    for (const auto& option : own.items())
+      if (version->uses(option.key())) lock[option.key()] = option.value();
+    if (has_ttl()) lock["ttl"] = format_duration(lock_.ttl);
+    add(fmt::format("with the lock {}", version->name), {{"/algorithm", lock}});
   }
 
   /// Each option of the lock that the scenario sets.
@@ -252,7 +228,6 @@ class RemedyList {
   }
 
   void add_lock_remedies() {
-    const std::size_t before = remedies_.size();
     if (lock_.name.starts_with("set") &&
         is({Mechanism::foreign_delete, Mechanism::foreign_overwrite, Mechanism::foreign_renewal}))
       add("with an atomic owner check (set-token)", {{"/algorithm/name", "set-token"}});
@@ -260,7 +235,6 @@ class RemedyList {
       remedies_.push_back({{"with key and TTL set atomically (set-token)", {{"/algorithm/name", "set-token"}}},
                            {"with set-token and a TTL of " + exports::exact_length(within_bound()),
                             {{"/algorithm/name", "set-token"}, {"/algorithm/ttl", format_duration(within_bound())}}}});
-    has_set_token_ = remedies_.size() > before;
     if (const Duration deadline = lock_.ttl * 2 / 3 / 1s * 1s; algorithm_.uses("renew_deadline"))
       add("with a renew deadline of " + exports::exact_length(deadline),
           {{"/algorithm/renew_deadline", format_duration(deadline)}});
@@ -362,7 +336,6 @@ class RemedyList {
   const LockOptions& lock_;
   const Algorithm& algorithm_;
   std::vector<std::vector<Experiment>> remedies_;
-  bool has_set_token_ = false;
 };
 
 }  // namespace

@@ -6,10 +6,10 @@
 
 #include "algorithms/command/child/lock_command.hpp"
 #include "algorithms/user/user_locks.hpp"
+#include "lab/analysis/cause/tested_cause.hpp"
 #include "lab/analysis/contract/excuse.hpp"
 #include "lab/analysis/metrics.hpp"
 #include "lab/analysis/number_bounds.hpp"
-#include "lab/analysis/tested_cause/tested_cause.hpp"
 #include "lab/analysis/waits.hpp"
 #include "lab/scenario/format/number_bound.hpp"
 #include "lab/scenario/format/user_lock.hpp"
@@ -55,6 +55,7 @@ class Simplifier {
     finding.failure = again->failure;
     finding.breach = again->breach;
     const Run done = run(finding.scenario);
+    if (finding.only_blocks) finding.failure = with_cause(done, finding.failure);
     if (finding.breach) {
       analysis::word_events(*finding.breach, done);
       finding.breach->brief = describe_briefly(*finding.breach, *judging_.contract, finding.scenario, done);
@@ -320,7 +321,12 @@ std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const
   for (const bool only_blocks : {false, true})
     for (Failure& failure : failures_in(run, only_blocks ? excused : counted))
       if (checks.none() || (failure.checks & checks).any())
-        findings.push_back({.failure = std::move(failure), .only_blocks = only_blocks, .scenario = scenario});
+        // finish() words the few that remain by repeating their runs, which a lock's own process may not do.
+        findings.push_back({.failure = scenario.algorithm.name == command_algorithm
+                                           ? with_cause(run, std::move(failure))
+                                           : std::move(failure),
+                            .only_blocks = only_blocks,
+                            .scenario = scenario});
   return findings;
 }
 

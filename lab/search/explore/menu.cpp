@@ -40,6 +40,7 @@ Menu all_items() {
       {"loss", FaultKind::loss, Magnitude::length, 4, false},
       {"slow_command", FaultKind::slow_command, Magnitude::length, 4, false},
       {"slow_server", FaultKind::slow_server, Magnitude::factor, 4, false},
+      {"cancel", FaultKind::cancel, Magnitude::none, 0, false},
   };
   for (const LockService* service : lock_services())
     for (const OwnFault& own : service->faults)
@@ -50,6 +51,7 @@ Menu all_items() {
 std::string_view canonical_name(std::string_view name) {
   if (name == "stop" || name == "pauses") return "pause";
   if (name == "crashes") return "crash";
+  if (name == "cancellation" || name == "cancellations") return "cancel";
   if (name == "partitions") return "partition";
   if (name == "clock" || name == "clock_jump") return "step_clock";
   return name == "delay" ? "stall" : name;
@@ -248,11 +250,15 @@ bool strikes_target(const FaultSpec& fault, const MenuItem& item, const Scenario
   if (item.targets.empty()) return true;
   std::vector<std::string> struck = fault.processes;
   for (const std::vector<std::string>& group : fault.groups) struck.insert(struck.end(), group.begin(), group.end());
-  const bool has_client = std::any_of(scenario.clients.begin(), scenario.clients.end(), [&](const ClientSpec& client) {
-    return std::find(struck.begin(), struck.end(), client.name) != struck.end();
-  });
+  bool has_client = false;
+  std::set<std::string_view> shared_processes;
+  for (const ClientSpec& client : scenario.clients) {
+    if (std::find(struck.begin(), struck.end(), client.name) == struck.end()) continue;
+    has_client = true;
+    if (!client.process.empty()) shared_processes.insert(client.process);
+  }
   return std::any_of(item.targets.begin(), item.targets.end(), [&](const std::string& target) {
-    return target == (has_client ? "clients" : "servers") ||
+    return target == (has_client ? "clients" : "servers") || shared_processes.contains(target) ||
            std::any_of(struck.begin(), struck.end(),
                        [&](const std::string& name) { return is_meant_by(target, name); });
   });
@@ -260,7 +266,11 @@ bool strikes_target(const FaultSpec& fault, const MenuItem& item, const Scenario
 
 std::vector<std::string> unknown_targets(const Menu& menu, const Scenario& scenario) {
   std::vector<std::string> names = {"clients", "servers"}, problems;
-  for (const ClientSpec& client : scenario.clients) names.push_back(client.name);
+  std::set<std::string> shared_processes;
+  for (const ClientSpec& client : scenario.clients) {
+    names.push_back(client.name);
+    if (!client.process.empty() && shared_processes.insert(client.process).second) names.push_back(client.process);
+  }
   for (const NodeSpec& node : scenario.nodes) names.push_back(node.name);
   for (const StoreSpec& store : scenario.stores) names.push_back(store.name);
   std::set<std::string> seen;

@@ -30,7 +30,7 @@ struct MenuItem {
   std::optional<FaultKind> kind;  ///< nothing: another order of simultaneous events
   Magnitude magnitude = Magnitude::length;
   int rank = 0;            ///< the lower, the sooner it is tried
-  bool is_default = true;  ///< false: another kind has much the same effects
+  bool is_default = true;  ///< false: another kind has much the same effects, or few programs have it
   bool loses_data = false;
   std::int64_t bound = unbounded;
   std::vector<std::string> targets{};  ///< "clients", "servers", or names of processes and populations; none: all

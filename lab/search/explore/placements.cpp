@@ -100,7 +100,7 @@ Targets::Targets(const Scenario& scenario, const Trace& trace, const Menu& menu)
       order_ = {.item = &item, .rank = item.rank};
     else if (own_fault(*item.kind) != nullptr)
       add_own_targets(item);
-    else if (item.kind != FaultKind::slow)
+    else if (item.kind != FaultKind::slow && item.kind != FaultKind::cancel)
       add_server_targets(item);
     if (item.given && !given_target(item).client) server_targets_.push_back(given_target(item));
   }
@@ -176,9 +176,10 @@ void Targets::add_own_targets(const MenuItem& item) {
 }
 
 void Targets::add_client_links(const MenuItem& item, ProcessId client, std::vector<Target>& targets) const {
+  const std::vector<ProcessId> tasks = trace_.with_all_tasks({client});
   const auto add = [&](const std::vector<ProcessId>& servers, int rank) {
     Target target = target_of(item, client, servers, rank);
-    target.fault.groups = {names({client}), names(servers)};
+    target.fault.groups = {names(tasks), names(servers)};
     target.fault.one_way = item.kind == FaultKind::stall || item.kind == FaultKind::slow_link;
     targets.push_back(target);
     if (item.kind == FaultKind::slow_link) return;
@@ -192,7 +193,7 @@ void Targets::add_client_links(const MenuItem& item, ProcessId client, std::vect
     std::vector<ProcessId> all = servers_;
     all.insert(all.end(), stores_.begin(), stores_.end());
     Target& target = targets.emplace_back(target_of(item, client, all, 1));
-    target.fault.groups = {names({client}), names(all)};
+    target.fault.groups = {names(tasks), names(all)};
     target.isolates = true;
   }
   if (nodes_.size() < 2) return;
@@ -204,8 +205,9 @@ void Targets::add_client_links(const MenuItem& item, ProcessId client, std::vect
   for (const ProcessId node : nodes_) {  // split brain: the client stays with one node
     Target& target = targets.emplace_back(target_of(item, client, {node}, 0));
     std::vector<ProcessId> others = without(servers_, node);
-    for (const ProcessId other : without(clients_, client)) others.push_back(other);
-    target.fault.groups = {names({node, client}), names(others)};
+    for (const ProcessId other : clients_)
+      if (trace_.first_task_of(other) != tasks.front()) others.push_back(other);
+    target.fault.groups = {names(trace_.with_all_tasks({node, client})), names(others)};
   }
 }
 
@@ -220,7 +222,8 @@ const std::vector<Target>& Targets::of_client(ProcessId client) {
     if (is_link(*item.kind))
       add_client_links(item, client, at->second);
     else
-      at->second.emplace_back(target_of(item, client, {}, 0)).fault.processes = names({client});
+      at->second.emplace_back(target_of(item, client, {}, 0)).fault.processes =
+          names(item.kind == FaultKind::cancel ? std::vector{client} : trace_.with_all_tasks({client}));
   }
   drop_others(at->second);
   return at->second;
@@ -259,12 +262,17 @@ void Targets::place_orders(const Scenario& parent, std::span<const Point> points
 
 std::vector<Placement> Targets::place(const Scenario& parent, std::span<const Point> points, bool is_everywhere) {
   std::vector<Placement> placements;
-  std::map<std::tuple<ProcessId, std::size_t, TrueTime>, std::size_t> placed;  // by target and instant
+  // By target and instant. The tasks of a process have the same targets in the same order, but for their cancellations.
+  std::map<std::tuple<ProcessId, const MenuItem*, std::size_t, TrueTime>, std::size_t> placed;
   const auto place_all = [&](const std::vector<Target>& targets, const Point& point) {
-    for (std::size_t i = 0; i < targets.size(); ++i) {
+    for (std::size_t i = 0, first_of_item = 0; i < targets.size(); ++i) {
       const Target& target = targets[i];
+      if (target.item != targets[first_of_item].item) first_of_item = i;
       if (!is_everywhere && !matters_at(target, point)) continue;
-      const auto [earlier, is_first] = placed.try_emplace({target.client, i, point.at}, placements.size());
+      const ProcessId struck =
+          target.item->kind == FaultKind::cancel ? target.client : trace_.first_task_of(target.client);
+      const auto [earlier, is_first] =
+          placed.try_emplace({struck, target.item, i - first_of_item, point.at}, placements.size());
       // A pause takes effect between two steps of its client. Everything else acts on whole instants.
       const bool halts_client =
           target.client && (target.item->kind == FaultKind::stop || target.item->kind == FaultKind::suspend ||
@@ -276,7 +284,9 @@ std::vector<Placement> Targets::place(const Scenario& parent, std::span<const Po
     }
   };
   for (const Point& point : points) {
-    for (const ProcessId waiter : point.waiters) place_all(of_client(waiter), point);
+    std::set<ProcessId> waiting;
+    for (const ProcessId waiter : point.waiters)
+      if (waiting.insert(trace_.first_task_of(waiter)).second) place_all(of_client(waiter), point);
     if (!point.waiters.empty()) continue;
     if (point.trigger && trace_.role_of(point.process()) == Role::client) place_all(of_client(point.process()), point);
     place_all(server_targets_, point);

@@ -16,7 +16,8 @@ std::string first_race(const Scenario& scenario) {
   options.compares = options.finishes = false;
   options.should_stop = [&runs] { return ++runs > runs_max; };
   for (const Finding& finding : search(scenario, options).findings)
-    if ((finding.failure.checks & options.checks).any()) return finding.failure.cause;
+    if ((finding.failure.checks & options.checks).any())
+      return with_cause(run(finding.scenario), finding.failure).cause;
   return "";
 }
 

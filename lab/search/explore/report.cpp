@@ -81,6 +81,21 @@ std::string failure_text(const Finding& finding, const Scenario& scenario) {
                      titles_of(finding));
 }
 
+/// The first line of its error, and the run that has it.
+std::string incident_text(const Incident& incident, const Scenario& scenario) {
+  std::string error = incident.what.substr(0, incident.what.find('\n'));
+  if (error.ends_with('.')) error.pop_back();
+  std::vector<std::string> faults;
+  for (const FaultSpec& fault : incident.scenario.faults)
+    if (is_injected(fault)) faults.push_back(fault_action_text(fault));
+  const bool is_retimed = !timing_changes(incident.scenario, scenario).empty();
+  return fmt::format("a run has no verdict: {}. {}", error,
+                     !faults.empty()
+                         ? fmt::format("Its {}: {}.", faults.size() == 1 ? "fault" : "faults", fmt::join(faults, "; "))
+                     : is_retimed ? "It has another timing, and no further fault."
+                                  : "It has no further fault.");
+}
+
 std::string headline_of(const Exploration& search, const analysis::Verdict& verdict) {
   const Result& result = search.result;
   const LockOptions& options = search.scenario.algorithm;
@@ -88,9 +103,8 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
   const std::string caveats =
       fmt::format("{}{}", verdict.caveats.empty() ? "" : ", but ", fmt::join(verdict.caveats, ", and "));
   if (verdict.result == analysis::TestResult::not_tested)
-    return result.incidents.empty() || result.violations() > 0
-               ? fmt::format("Not tested: {}.", verdict.reason)
-               : "Not tested: some runs have no verdict, and the others no violation.";
+    return result.incidents.empty() ? fmt::format("Not tested: {}.", verdict.reason)
+                                    : "Not tested: " + incident_text(result.incidents.front(), search.scenario);
   if (result.violations() == 0) return fmt::format("No violation found{}.", caveats);
   const Finding& first = result.findings.front();
   // The findings may not all fit the screen.
@@ -101,9 +115,14 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
     std::vector<std::string_view> names;
     for (const Finding& one : result.findings)
       if (one.breach) names.push_back(name_of(one.breach->obligation));
-    return fmt::format("{} breaks {}: {}.", lock,
-                       names.size() == 1 ? "an obligation" : counted(names.size(), "obligation"),
-                       fmt::join(names, ", "));
+    std::vector<std::string> others;
+    for (std::size_t i = 0; i < result.broken.size(); ++i)
+      if (const std::string_view name = name_of(static_cast<analysis::Obligation>(i));
+          result.broken[i] && std::count(names.begin(), names.end(), name) == 0)
+        others.emplace_back(name);
+    return fmt::format(
+        "{} breaks {}: {}.{}", lock, names.size() == 1 ? "an obligation" : counted(names.size(), "obligation"),
+        fmt::join(names, ", "), others.empty() ? "" : fmt::format(" Other runs break {} too.", in_a_row(others)));
   }
   const std::string failure = !result.no_progress.empty() && first.size.front() == 0
                                   ? "makes no progress: " + result.no_progress
@@ -213,7 +232,7 @@ std::string_view hint_for(const Finding& finding, const analysis::Contract& cont
 void write_finding(TextPage& page, std::size_t number, const Finding& finding, const Exploration& search) {
   const Scenario& scenario = base_of(finding, search);
   const std::string runs = finding.runs == 0 ? "replayed" : counted(finding.runs, "run");
-  const std::string cause = page.wording(finding.failure.cause, finding.failure.brief_cause);
+  const std::string& cause = finding.failure.cause;
   if (const std::optional<analysis::Breach>& breach = finding.breach) {
     page.heading(fmt::format("{}. {} ({})", number, name_of(breach->obligation), runs));
     write_breach(page, *breach, scenario);
@@ -224,7 +243,14 @@ void write_finding(TextPage& page, std::size_t number, const Finding& finding, c
   } else {
     page.heading(
         fmt::format("{}. {}{} ({})", number, is_race(finding, scenario) ? "race: " : "", titles_of(finding), runs));
-    page.hanging("cause  ", cause);
+    std::string brief = finding.failure.steps.reason;
+    for (std::size_t i = 0; i < finding.failure.steps.steps.size(); ++i)
+      brief += fmt::format("{}({}) {}",
+                           i > 0           ? "; "
+                           : brief.empty() ? ""
+                                           : " ",
+                           i + 1, finding.failure.steps.steps[i].brief);
+    page.hanging("cause  ", page.wording(cause, brief));
   }
   const analysis::Program* of_suite = search.result.program_of(finding);
   if (of_suite != nullptr) page.hanging("suite  ", of_suite->name);
@@ -476,8 +502,8 @@ std::string Report::incidents_text() const {
   std::string text;
   for (std::size_t i = 0; i < search.result.incidents.size(); ++i) {
     const Incident& one = search.result.incidents[i];
-    if (i == 0 || one.what != search.result.incidents[i - 1].what)
-      text += fmt::format("No verdict{}: {}\n", one.is_defect ? ", a defect of the simulator" : "", plain(one.what));
+    if (i > 0 && one.what == search.result.incidents[i - 1].what) continue;
+    text += fmt::format("No verdict{}: {}\n", one.is_defect ? ", a defect of the simulator" : "", plain(one.what));
     text += fmt::format("  input: {}\n", folder.empty() ? compact_text(changes_of(one.scenario, search.scenario))
                                                         : plain(file_of_incident(i)));
   }

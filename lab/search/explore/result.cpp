@@ -8,7 +8,6 @@
 #include <tuple>
 #include <utility>
 
-#include "lab/analysis/activity.hpp"
 #include "lab/analysis/programs.hpp"
 #include "sim/kernel/duration_text.hpp"
 
@@ -84,8 +83,8 @@ bool explains(const Finding& cause, const Finding& effect) {
   if (effect.is_shared() && effect.tested_mechanism == Mechanism::unknown &&
       effect.failure.mechanism != Mechanism::unknown)
     return cause.is_shared() && !cause.only_blocks && (effect.failure.checks & ~cause.failure.checks).none();
-  return cause.breach && effect.breach &&
-         ((analysis::is_symptom(effect.breach->obligation) && cause.size.front() <= effect.size.front()) ||
+  return cause.breach && effect.breach && cause.size.front() <= effect.size.front() &&
+         (analysis::is_symptom(effect.breach->obligation) ||
           (cause.breach->line != 0 && cause.breach->line == effect.breach->line));
 }
 
@@ -112,12 +111,14 @@ void Coverage::add(const Coverage& other) {
 void Result::add_firings(const Scenario& own, const Run& run) {
   if (own.faults.empty()) return;
   // Clients that loop are never done, and a violation can be the fault's work.
-  const TrueTime done =
-      analysis::has_endless_work(own) || !run.violations.empty() ? TrueTime::max() : end_of_activity(run);
+  const bool may_matter_late = analysis::has_endless_work(own) || !run.violations.empty();
+  Firings in_run(run);
   firings.resize(own.faults.size());
-  for (std::size_t i = 0; i < firings.size(); ++i)
-    if (const TrueTime begin = run.fault_begins.at(i); begin != TrueTime::max())
-      firings[i] = std::max(firings[i], begin <= done ? Firing::in_time : Firing::after_clients);
+  for (std::size_t i = 0; i < firings.size(); ++i) {
+    if (firings[i] == Firing::in_time) continue;
+    const Firing now = in_run.of(i);
+    firings[i] = std::max(firings[i], now == Firing::after_clients && may_matter_late ? Firing::in_time : now);
+  }
 }
 
 void Result::add(Finding finding) {
@@ -163,13 +164,15 @@ void Result::merge(Result other) {
 void Result::sort() {
   const auto key = [](const Finding& one) {
     const int kind = !one.breach ? 3 : analysis::is_symptom(one.breach->obligation) ? 2 : one.is_violation ? 0 : 1;
-    return std::tuple(one.only_blocks, one.is_shared(), kind, one.size, one.failure.check, one.failure.mechanism,
-                      one.name());
+    return std::tuple(one.only_blocks, one.is_shared(), !one.breach, one.size.front(), kind, one.size,
+                      one.failure.check, one.failure.mechanism, one.name());
   };
   std::sort(findings.begin(), findings.end(), [&key](const Finding& a, const Finding& b) { return key(a) < key(b); });
 }
 
 void Result::reduce() {
+  for (const Finding& one : findings)
+    if (one.breach) broken.set(static_cast<std::size_t>(one.breach->obligation));
   sort();
   std::vector<Finding> all = std::exchange(findings, {}), others;
   const auto with_cause_of = [this](const Finding& one) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "lab/analysis/activity.hpp"
 #include "lab/analysis/contract/judge.hpp"
 #include "lab/analysis/contract/suite.hpp"
 #include "lab/analysis/failure.hpp"
@@ -76,9 +77,6 @@ struct Coverage {
   bool is_complete() const { return done == parents * whole && incidents == 0; }
 };
 
-/// How a fault of the scenario itself has fired, from the worst to the best.
-enum class Firing : std::uint8_t { never, after_clients, in_time };
-
 struct Result {
   std::vector<Finding> findings;      ///< the lock's own, then shared ones, then those that only block; smallest first
   std::vector<Incident> incidents;    ///< the smallest few, defects first
@@ -101,7 +99,8 @@ struct Result {
   std::vector<analysis::Program> programs{};  ///< the scenario's own, then the suite's
   analysis::Usages used{};
   analysis::ObligationSet waived{};
-  bool is_judged = false;  ///< by the contract; journals before 0.5.0 have the judgement of their release
+  analysis::ObligationSet broken{};  ///< in any run, also by a finding that reduce() has counted with another
+  bool is_judged = false;            ///< by the contract; journals before 0.5.0 have the judgement of their release
   std::map<std::string, std::uint64_t> excuses{};  ///< of the contract, by name: the runs in which it averted a breach
   /// For a free lock, before any fault. Nothing: no run was judged, or the journal is from before 0.7.0.
   std::optional<Duration> longest_free_wait{};
@@ -132,11 +131,6 @@ struct Result {
   /// Every run with at most so many faults, at any of the timings, has a verdict.
   bool is_complete(std::size_t faults) const;
 };
-
-/// The lock let a second client in, or let one touch another's lock. No expiry or data loss explains that.
-inline bool is_protocol_error(Mechanism mechanism) {
-  return mechanism >= Mechanism::foreign_delete && mechanism <= Mechanism::granted_while_held;
-}
 
 /// Faults that a search has injected are named so, with a number.
 inline constexpr std::string_view injected_prefix = "injected-";

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/trim.hpp>
 #include <cmath>
 
 #include "lab/sweep/engine/assumptions.hpp"
@@ -39,18 +40,19 @@ std::string hits_among(std::uint64_t hits, std::uint64_t runs, std::optional<Dur
   return hits == runs ? "all " + all : fmt::format("{} of {}", hits, all);
 }
 
-std::string answer_to_claim(const SweepReport& report) {
+std::string answer_to_claim(const SweepReport& report, const std::vector<std::size_t>& trusted) {
   const SweepPlan& plan = report.plan;
   const Claim& claim = *plan.rules.claim;
   const std::string asked = fmt::format("{} in {} than {} of the runs", capitalised(subject_words(plan.hit)),
                                         claim.below ? "less" : "more", percent(claim.bound));
   const auto count = [&](Decision decision) {
-    return std::count_if(report.figures.begin(), report.figures.end(),
-                         [decision](const PointFigures& point) { return point.answer() == decision; });
+    return std::count_if(trusted.begin(), trusted.end(),
+                         [&](std::size_t point) { return report.figures[point].answer() == decision; });
   };
   if (report.figures.size() > 1)
     return fmt::format("{}? Yes at {} of {} settings, no at {}, undecided at {}.", asked,
-                       count(Decision::yes), report.figures.size(), count(Decision::no), count(Decision::undecided));
+                       count(Decision::yes), report.figures.size(), count(Decision::no),
+                       std::ssize(report.figures) - count(Decision::yes) - count(Decision::no));
   const PointFigures& point = report.figures.front();
   const std::string decided = point.answer() == Decision::undecided ? "Undecided"
                               : fmt::format("{}, with {} confidence", point.decision == Decision::yes ? "Yes" : "No",
@@ -59,7 +61,7 @@ std::string answer_to_claim(const SweepReport& report) {
 }
 
 /// "12 of 24 000 jobs were done twice, that is 1 in 2000 (1200 to 3900), or about 430 a month."
-std::string answer_about_jobs(const SweepReport& report) {
+std::string answer_about_jobs(const SweepReport& report, bool is_trusted) {
   const PointFigures& point = report.figures.front();
   const CheckFigures& twice = point.checks[static_cast<std::size_t>(Check::ran_twice)];
   const CheckFigures& never = point.checks[static_cast<std::size_t>(Check::never_ran)];
@@ -70,7 +72,9 @@ std::string answer_about_jobs(const SweepReport& report) {
     return number < 10 ? fmt::format("{:.1f}", number) : two_digits(number);
   };
   std::string text;
-  if (twice.violations == 0) {
+  if (twice.violations == 0 && !is_trusted) {
+    text = fmt::format("{} jobs were due.", grouped(point.jobs));
+  } else if (twice.violations == 0) {
     text = fmt::format("None of {} jobs ran twice, which puts the rate below {} a month.", grouped(point.jobs),
                        monthly(twice.per_job->interval.high));
   } else {
@@ -87,10 +91,11 @@ std::string answer_about_jobs(const SweepReport& report) {
   return text;
 }
 
-std::string answer_at_one(const SweepReport& report) {
+std::string answer_at_one(const SweepReport& report, bool is_trusted) {
   const std::size_t subject = subject_of(report);
   const PointFigures& point = report.figures.front();
-  if (point.jobs > 0 && report.points.front().scenario.jobs && report.plan.hit == any_check) return answer_about_jobs(report);
+  if (point.jobs > 0 && report.points.front().scenario.jobs && report.plan.hit == any_check) 
+    return answer_about_jobs(report, is_trusted);
   const CheckFigures& found = point.checks[subject];
   const std::optional<Duration> length = common_length(report);
   if (point.runs == 0) return "No run has finished yet.";
@@ -110,43 +115,55 @@ std::string answer_at_one(const SweepReport& report) {
     text += fmt::format(" Mutual exclusion violated in {}.",
                         two_at_once.runs == point.runs ? "all of them" : fmt::format("{}", two_at_once.runs));
   if (subject == static_cast<std::size_t>(Check::mutual_exclusion) && !report.points.front().scenario.stores.empty() &&
-      point.checks[data_check].runs == 0 && !report.unrecorded[data_check])
+      point.checks[data_check].runs + point.after_end.of(data_check) + point.after_end.unfinished == 0 &&
+      !report.unrecorded[data_check])
     text += " The data stayed intact.";
   return text;
 }
 
+using Points = std::vector<std::size_t>;
+
+/// "with TTL 5s", "at both settings", "at the 3 other settings".
+std::string at_all(const SweepReport& report, const Points& points) {
+  if (points.size() == 1) return "with " + words_of_values(report.plan, report.points[points.front()]);
+  if (points.size() < report.figures.size()) return fmt::format("at the {} other settings", points.size());
+  return points.size() == 2 ? "at both settings" : fmt::format("at all {} settings", points.size());
+}
+
 /// Jobs are counted one by one, since with enough of them every run has some that go wrong.
-std::string answer_about_jobs_over_points(const SweepReport& report) {
+std::string answer_about_jobs_over_points(const SweepReport& report, const Points& points) {
   const auto twice = [&](std::size_t i) {
     return *report.figures[i].checks[static_cast<std::size_t>(Check::ran_twice)].per_job;
   };
-  std::size_t least = 0, most = 0;
-  for (std::size_t i = 0; i < report.figures.size(); ++i) {
+  std::size_t least = points.front(), most = least;
+  for (const std::size_t i : points) {
     if (twice(i).value < twice(least).value) least = i;
     if (twice(i).value > twice(most).value) most = i;
   }
   if (twice(most).value == 0)
-    return fmt::format("No job ran twice at any of {} settings.", report.figures.size());
+    return points.size() < report.figures.size() ? fmt::format("No job ran twice {}.", at_all(report, points))
+                                                 : fmt::format("No job ran twice at any of {} settings.", points.size());
+  if (least == most) return fmt::format("Of the jobs, {} run twice {}.", odds(twice(most).value), at_all(report, points));
   const std::string best = twice(least).value == 0 ? "none" : odds(twice(least).value);
-  if (twice(least).interval.high >= twice(most).interval.low)
-    return fmt::format("Jobs run twice about equally often at all settings: {} at most, {} at least. The difference "
-                       "may be chance.", odds(twice(most).value), best);
+  if (twice(least).interval.high >= twice(most).interval.low && !is_without_chance(report.figures[least], report.figures[most]))
+    return fmt::format("No clear difference in how many jobs run twice {}: {} at most, {} at least. That may be chance.",
+                       at_all(report, points), odds(twice(most).value), best);
   return fmt::format("Of the jobs, {} run twice with {}, and {} with {}.", odds(twice(most).value),
                      words_of_values(report.plan, report.points[most]), best,
                      words_of_values(report.plan, report.points[least]));
 }
 
 /// Where it is best and where it is worst.
-std::string answer_over_points(const SweepReport& report) {
+std::string answer_over_points(const SweepReport& report, const Points& points) {
   const std::size_t subject = subject_of(report);
   const bool has_jobs = std::all_of(report.figures.begin(), report.figures.end(),
                                     [](const PointFigures& point) { return point.jobs > 0; });
-  if (has_jobs && report.plan.hit == any_check) return answer_about_jobs_over_points(report);
+  if (has_jobs && report.plan.hit == any_check) return answer_about_jobs_over_points(report, points);
   const std::optional<Duration> length = common_length(report);
-  std::size_t least = 0, most = 0;
+  std::size_t least = points.front(), most = least;
   std::uint64_t fewest = UINT64_MAX;
   const auto estimate = [&](std::size_t i) { return report.figures[i].checks[subject].per_run.value_or(Estimate{}); };
-  for (std::size_t i = 0; i < report.figures.size(); ++i) {
+  for (const std::size_t i : points) {
     fewest = std::min(fewest, report.figures[i].runs);
     if (estimate(i).value < estimate(least).value) least = i;
     if (estimate(i).value > estimate(most).value) most = i;
@@ -156,11 +173,14 @@ std::string answer_over_points(const SweepReport& report) {
                                      : "of the runs";
   if (fewest == 0) return "Some settings have no finished run yet.";
   if (estimate(most).value == 0)
-    return fmt::format("{} at none of {} settings, in {} each.", subject == any_check ? "Violations" : words,
-                       report.figures.size(), words_of_runs(fewest, length));
-  if (estimate(least).interval.high >= estimate(most).interval.low)
-    return fmt::format("{} about equally often at {} settings: in {} {}. The difference may be chance.", words,
-                       report.figures.size() == 2 ? "both" : fmt::format("all {}", report.figures.size()), percent(Interval{estimate(least).value, estimate(most).value}), of_runs);
+    return points.size() < report.figures.size()
+               ? fmt::format("{} in {} {}.", words, hits_among(0, fewest, length), at_all(report, points))
+               : fmt::format("{} at none of {} settings, in {} each.", words, points.size(), words_of_runs(fewest, length));
+  if (least == most) return fmt::format("{} in {} {} {}.", words, percent(estimate(most).value), of_runs, at_all(report, points));
+  // Intervals that overlap do not show that the shares are alike.
+  if (estimate(least).interval.high >= estimate(most).interval.low && !is_without_chance(report.figures[least], report.figures[most]))
+    return fmt::format("No clear difference {}: {} in {} {}. That may be chance.", at_all(report, points), subject_words(subject),
+                       percent(Interval{estimate(least).value, estimate(most).value}), of_runs);
   const auto at = [&](std::size_t i) { return words_of_values(report.plan, report.points[i]); };
   const std::string best = estimate(least).value == 0 ? fmt::format("in none of {}", report.figures[least].runs)
                                                       : "in " + percent(estimate(least).value);
@@ -206,7 +226,8 @@ std::string answers_to_questions(const SweepReport& report) {
     const auto needs_runs = [&](std::size_t point) {
       return !asked.bound && report.figures[point].numbers[i].pooled.value_or(Pooled()).runs_needed > 0;
     };
-    const bool is_clear = interval(least).high < interval(most).low && !needs_runs(least) && !needs_runs(most);
+    const bool is_clear = (interval(least).high < interval(most).low && !needs_runs(least) && !needs_runs(most)) ||
+                          (least != most && is_without_chance(report.figures[least], report.figures[most]));
     if (report.figures.size() > 1 && !is_clear)
       text += fmt::format(" at most, and {}{} at least: the difference may be chance", asked.bound ? "in " : "",
                           found_at(report, i, least));
@@ -217,18 +238,6 @@ std::string answers_to_questions(const SweepReport& report) {
     text += ". ";
   }
   return text;
-}
-
-/// At how many settings the runs without a violation could not have had one, and why not at the first.
-std::pair<std::size_t, std::string> lack_of_evidence(const SweepReport& report) {
-  std::size_t count = 0;
-  std::string why;
-  for (std::size_t i = 0; i < report.figures.size(); ++i) {
-    const analysis::Verdict verdict = report.verdict(i);
-    if (verdict.result != analysis::TestResult::not_tested || count++ > 0) continue;
-    why = report.plan.hit == any_check ? verdict.reason : "the runs did not exercise " + verdict.not_exercised_text();
-  }
-  return {count, why};
 }
 
 /// What limits a sweep without a violation; may be empty.
@@ -254,16 +263,16 @@ std::size_t subject_of(const SweepReport& report) {
   return any_check;
 }
 
-std::string answer_of(const SweepReport& report) {
-  const auto [lacking, why] = lack_of_evidence(report);
-  const bool is_everywhere = lacking > 0 && lacking == report.figures.size();
-  const std::string no_verdict = fmt::format("No verdict{}: {}.", is_everywhere ? "" : fmt::format(" at {} of {} settings", lacking, report.figures.size()), why);
-  if (is_everywhere && report.plan.questions.empty()) return no_verdict;
-  const std::string lack = lacking == 0 ? "" : no_verdict + ' ';
-  if (report.plan.rules.claim) return lack + answer_to_claim(report) + unserved_clients(report);
-  return lack + answers_to_questions(report) +
-         (report.figures.size() == 1 ? answer_at_one(report) : answer_over_points(report)) + unserved_clients(report);
+std::string findings_of(const SweepReport& report, const std::vector<std::size_t>& trusted) {
+  // A violation that was seen is news, even if more were missed.
+  const bool is_lower_bound = trusted.empty() && report.figures.size() == 1 && report.seen(subject_of(report));
+  if (trusted.empty() && !is_lower_bound) return boost::trim_right_copy(answers_to_questions(report));
+  if (report.plan.rules.claim) return answer_to_claim(report, trusted) + unserved_clients(report);
+  return answers_to_questions(report) +
+         (report.figures.size() == 1 ? answer_at_one(report, !trusted.empty()) : answer_over_points(report, trusted)) + unserved_clients(report);
 }
+
+bool is_without_chance(const PointFigures& a, const PointFigures& b) { return a.all_alike && b.all_alike; }
 
 std::string capitalised(std::string text) {
   if (!text.empty() && text.front() >= 'a' && text.front() <= 'z') text.front() = static_cast<char>(text.front() - 'a' + 'A');

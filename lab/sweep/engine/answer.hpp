@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "lab/sweep/engine/figures.hpp"
 
@@ -11,8 +12,11 @@ namespace lockstep {
 /// before the clients' belief; else anything.
 std::size_t subject_of(const SweepReport& report);
 
-/// One to three sentences.
-std::string answer_of(const SweepReport& report);
+/// One to three sentences. Only the `trusted` points are compared. Needs: they are in rising order.
+std::string findings_of(const SweepReport& report, const std::vector<std::size_t>& trusted);
+
+/// Whether the runs of each of the two points all came out the same, so that no difference between them is chance.
+bool is_without_chance(const PointFigures& a, const PointFigures& b);
 
 /// "Two at once" for the beginning of a sentence.
 std::string capitalised(std::string text);

@@ -53,7 +53,7 @@ std::vector<ClientRank> client_ranks(const Scenario& scenario) {
 
 void FaultBins::add(const FaultOccurrence& occurrence, FaultKind kind) {
   if (occurrence.fault >= bins_.size()) return;
-  const bool is_instant = kind == FaultKind::restart || kind == FaultKind::step_clock;
+  const bool is_instant = kind == FaultKind::restart || kind == FaultKind::step_clock || kind == FaultKind::cancel;
   const Duration begin = occurrence.at.since_zero();
   const Duration end = is_instant ? begin : begin + std::min(occurrence.lasts.value_or(length_), length_);
   const auto bins = [this](Duration at) {

@@ -99,11 +99,9 @@ Batch do_task(const SweepPlan& plan, const SweepPoint& point, SweepTask task) {
     const MeasuredRun measured = runner.run(replication);
     const Run& one = measured.run;
     if (i == 0) batch.first_digest = one.trace.digest();
-    runner.add_to(batch.tally, measured, replication);
-    if (continues_runs(plan, point))
-      count_longer_run(point.scenario, one, batch.tally.after_end);
-    else
-      ++batch.tally.after_end.not_continued;
+    const RunCounts counts = runner.add_to(batch.tally, measured, replication);
+    if (plan.keeps_each_run) batch.each_run.push_back(counts);
+    count_longer_run(point.scenario, one, batch.tally.after_end);
     if (const auto evidence = sampled_evidence(point.scenario, one, replication, task.earlier)) {
       task.earlier.merge(*evidence);
       batch.tally.evidence.merge(*evidence);

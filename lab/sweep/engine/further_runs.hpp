@@ -1,15 +1,9 @@
 // What a sweep finds out by repeating one of its runs: what the end of the run hides, and its caveats.
 #pragma once
 
-#include "lab/sweep/engine/plan.hpp"
 #include "lab/sweep/engine/tally.hpp"
 
 namespace lockstep {
-
-/// It costs further runs, so it is done only where a verdict rests on it.
-inline bool continues_runs(const SweepPlan& plan, const SweepPoint& point) {
-  return plan.is_experiment() || plan.rules.claim || !point.scenario.expect.never.empty();
-}
 
 /// Counts in `after` what changes if the last holders of `ended` may finish.
 void count_longer_run(const Scenario& scenario, const Run& ended, AfterEnd& after);

@@ -35,11 +35,12 @@ MeasuredRun PointRunner::run(std::uint64_t replication) {
   return made;
 }
 
-void PointRunner::add_to(Tally& tally, const MeasuredRun& one, std::uint64_t replication) const {
-  tally.add(one.run, replication, point_->questions, one.found);
+RunCounts PointRunner::add_to(Tally& tally, const MeasuredRun& one, std::uint64_t replication) const {
+  const RunCounts counts = tally.add(one.run, replication, point_->questions, one.found);
   tally.costs.add(point_->questions, one.found, one.costs.get(), point_->needs.wait_distribution, replication);
   if (one.costs != nullptr) tally.costs.load.add(*one.costs, one.run, point_->scenario);
   if (point_->needs.any()) tally.costs.add_figures(point_->needs, *one.costs, one.faults, point_->scenario);
+  return counts;
 }
 
 }  // namespace lockstep

@@ -22,7 +22,7 @@ class PointRunner {
 
   /// Errors: those of run().
   MeasuredRun run(std::uint64_t replication);
-  void add_to(Tally& tally, const MeasuredRun& one, std::uint64_t replication) const;
+  RunCounts add_to(Tally& tally, const MeasuredRun& one, std::uint64_t replication) const;
 
  private:
   const SweepPoint* point_;

@@ -41,6 +41,7 @@ struct SweepPlan {
   /// The file's key "experiment", or null. With one, `scenario` lacks it, and points_of() makes the changes of --with.
   Json experiment{};
   LockCommand lock_command{};  ///< never written down: each rank, and each sweep that resumes a journal, is given its own
+  bool keeps_each_run = false;  ///< in Batch::each_run; not written down either, since journals and ranks have only tallies
 
   bool is_experiment() const { return !experiment.is_null(); }
 };

@@ -110,7 +110,7 @@ class PointMaker {
     for (const Change& change : plan_.changes)
       if (!plan_.is_experiment() || covers("/experiment/variants", change.pointer)) common.changes.push_back(change);
     if (has_variants_) {
-      AppliedVariant applied = apply_variant(variant.overrides, json, plan_.lock_command);
+      AppliedChanges applied = apply_variant(variant.overrides, json, plan_.lock_command);
       for (Problem& problem : read(json).problems) applied.problems.push_back(std::move(problem));
       if (!applied.problems.empty())
         return result_.problems.push_back(format_problems(place_of(variant), applied.problems));
@@ -136,16 +136,17 @@ class PointMaker {
         point.changes.push_back(change);
       }
     }
-    if (locks_differ_)
-      for (const std::string& foreign : remove_foreign_settings(json)) {
-        std::erase_if(point.changes, [&](const Change& change) { return covers(foreign, change.pointer); });
-        const auto sets_it = [&](const Change& change) { return covers(change.pointer, foreign); };
-        if (before.contains(Json::json_pointer(foreign)) ||
-            std::any_of(point.changes.begin(), point.changes.end(), sets_it))
-          point.changes.push_back({foreign, nullptr});
-        if (std::count(point.not_applying.begin(), point.not_applying.end(), foreign) == 0)
-          point.not_applying.push_back(foreign);
-      }
+    // A given setting need not apply to each of several locks, but it must apply to the only one.
+    for (const std::string& foreign :
+         locks_differ_ ? remove_foreign_settings(json) : remove_inherited_settings(changes, json)) {
+      std::erase_if(point.changes, [&](const Change& change) { return covers(foreign, change.pointer); });
+      const auto sets_it = [&](const Change& change) { return covers(change.pointer, foreign); };
+      if (!locks_differ_ || before.contains(Json::json_pointer(foreign)) ||
+          std::any_of(point.changes.begin(), point.changes.end(), sets_it))
+        point.changes.push_back({foreign, nullptr});
+      if (std::count(point.not_applying.begin(), point.not_applying.end(), foreign) == 0)
+        point.not_applying.push_back(foreign);
+    }
     for (const Change& change : point.changes)
       if (std::count(point.not_applying.begin(), point.not_applying.end(), change.pointer) == 0)
         used_.insert(change.pointer);

@@ -38,6 +38,7 @@ struct Batch {
   Stretch runs;
   Tally tally;
   std::uint64_t first_digest = 0;
+  std::vector<RunCounts> each_run{};  ///< in order, if the plan keeps them
 };
 
 /// Share k of n, for machines that do not talk to each other: k counts from 1.

@@ -47,8 +47,7 @@ std::uint64_t times_data_suffered(const Run& run) {
   return jobs.size();
 }
 
-}  // namespace
-
+/// A hash over everything that is counted of a run, without owner tokens and seeds, which differ all the same.
 std::uint64_t outcome_of(const Run& run, const RunMeasures& measures) {
   std::uint64_t hash = random::mix(measures.acquisitions ^ random::mix(measures.refusals));
   const auto add = [&hash](std::uint64_t number) { hash = random::mix(hash ^ number); };
@@ -62,6 +61,8 @@ std::uint64_t outcome_of(const Run& run, const RunMeasures& measures) {
   add(run.counters.timeouts);
   return hash;
 }
+
+}  // namespace
 
 void NumberTally::add(const FoundNumber& found, MetricUnit unit) {
   if (!found.value) return;
@@ -81,13 +82,14 @@ void NumberTally::merge(const NumberTally& other) {
   squares += other.squares;
 }
 
-void Tally::add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions,
-                const std::vector<FoundNumber>& found) {
+RunCounts Tally::add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions,
+                     const std::vector<FoundNumber>& found) {
   const RunMeasures measures(run);
-  const TrueTime done = runs > 0 && unfired_faults.empty() ? TrueTime() : end_of_activity(run);
-  const auto has_fired = [&run, done](std::uint64_t fault) {
-    return fault >= run.fault_begins.size() || run.fault_begins[static_cast<std::size_t>(fault)] <= done ||
-           (run.costs != nullptr && run.fault_begins[static_cast<std::size_t>(fault)] != TrueTime::max());
+  Firings firings(run);
+  // A run that goes on beyond its trace has clients at work there.
+  const Firing needed = run.costs != nullptr ? Firing::after_clients : Firing::in_time;
+  const auto has_fired = [&](std::uint64_t fault) {
+    return fault >= run.fault_begins.size() || firings.of(static_cast<std::size_t>(fault)) >= needed;
   };
   for (std::size_t fault = 0; runs == 0 && fault < run.fault_begins.size(); ++fault) unfired_faults.push_back(fault);
   std::erase_if(unfired_faults, has_fired);
@@ -104,18 +106,27 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
   hits[static_cast<std::size_t>(Check::mutual_exclusion)] += run.late_overlaps();
   hits[any_check] += run.late_overlaps();
   hits[data_check] = times_data_suffered(run);
-  for (std::size_t i = 0; i < hits_in_use(); ++i) count(checks[i], hits[i], measures.acquisitions, replication);
+  RunCounts counts{.acquisitions = measures.acquisitions,
+                   .jobs = measures.jobs,
+                   .done_twice = hits[static_cast<std::size_t>(Check::ran_twice)]};
+  for (std::size_t i = 0; i < hits_in_use(); ++i) {
+    count(checks[i], hits[i], measures.acquisitions, replication);
+    counts.hit[i] = hits[i] > 0;
+  }
 
   acquisitions += measures.acquisitions;
   acquisitions_squared += Wide{measures.acquisitions} * measures.acquisitions;
   refusals += measures.refusals;
   jobs += measures.jobs;
+  double waited_ns = 0;
   for (const std::int64_t wait : measures.waits) {
+    waited_ns += static_cast<double>(wait);
     const auto ns = static_cast<std::uint64_t>(std::max<std::int64_t>(wait, 0));
     latency.add(wait);
     latency_ns += ns;
     latency_squared += Wide{ns} * ns / 1'000'000;
   }
+  if (!measures.waits.empty()) counts.wait_ns = waited_ns / static_cast<double>(measures.waits.size());
   const auto length = static_cast<std::uint64_t>(run.trace.end().ns());
   simulated_ns += length;
   lock_ns += Wide{length} * measures.locks;
@@ -145,6 +156,7 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
   outcomes += random::mix(outcome ^ random::mix(replication));
   lowest_outcome = std::min(lowest_outcome, outcome);
   highest_outcome = std::max(highest_outcome, outcome);
+  return counts;
 }
 
 void Tally::merge(const Tally& other) {
@@ -155,7 +167,6 @@ void Tally::merge(const Tally& other) {
   for (std::size_t hit = 0; hit < hit_count; ++hit) after_end.violations[hit] += other.after_end.violations[hit];
   after_end.length_ns = std::max(after_end.length_ns, other.after_end.length_ns);
   after_end.unfinished += other.after_end.unfinished;
-  after_end.not_continued += other.after_end.not_continued;
   unserved += other.unserved;
   observed.merge(other.observed);
   evidence.merge(other.evidence);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "lab/analysis/caveat_evidence.hpp"
+#include "lab/analysis/failure.hpp"
 #include "lab/analysis/observations.hpp"
 #include "sim/check/check_table.hpp"
 #include "lab/input/json_text.hpp"
@@ -70,10 +71,18 @@ struct AfterEnd {
   std::array<std::uint64_t, hit_count> violations{};  ///< by check: runs that violate it only then
   std::uint64_t length_ns = 0;   ///< of a run that shows them all
   std::uint64_t unfinished = 0;  ///< runs with intact data, whose expired holder did not finish even then
-  std::uint64_t not_continued = 0;  ///< runs of which none of this is known
 
   std::uint64_t of(std::size_t hit) const { return hit < hit_count ? violations[hit] : 0; }
   friend bool operator==(const AfterEnd&, const AfterEnd&) = default;
+};
+
+/// What a tally has counted of one run, as far as paired tests need it.
+struct RunCounts {
+  CheckSet hit{};  ///< by each check, by any, and in its data
+  std::uint64_t acquisitions = 0;
+  std::optional<double> wait_ns{};  ///< the mean acquire latency
+  std::uint64_t jobs = 0;           ///< that were due
+  std::uint64_t done_twice = 0;     ///< of them
 };
 
 struct Tally {
@@ -109,15 +118,12 @@ struct Tally {
   analysis::CaveatEvidence evidence{};  ///< of a sample of the runs
   CostTally costs{};
 
-  void add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions = {},
-           const std::vector<FoundNumber>& found = {});
+  RunCounts add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions = {},
+                const std::vector<FoundNumber>& found = {});
   void merge(const Tally& other);
 
   friend bool operator==(const Tally&, const Tally&) = default;
 };
-
-/// A hash over everything that is counted of a run, without owner tokens and seeds, which differ all the same.
-std::uint64_t outcome_of(const Run& run, const RunMeasures& measures);
 
 Json json_of(const Tally& tally);
 /// Nothing when these are not the values of a tally.

@@ -11,6 +11,7 @@
 #include "lab/sweep/engine/answer.hpp"
 #include "lab/sweep/engine/assumptions.hpp"
 #include "lab/sweep/engine/place_words.hpp"
+#include "lab/sweep/experiment/doubts.hpp"
 #include "lab/sweep/experiment/leads.hpp"
 
 namespace lockstep::experiment {
@@ -125,9 +126,11 @@ std::string answer_about(const SweepReport& report, const Measure& measure) {
   const auto estimate = [](const chart::Cell& cell) { return cell.estimate.value_or(Estimate{}); };
   std::vector<chart::Cell> cells;
   Points untested;
+  const Doubts doubts(report);
   for (std::size_t point = 0; point < report.points.size(); ++point) {
     chart::Cell cell = cell_of(report, point, measure);
-    if (cell.estimate && !cell.is_doubtful)
+    const bool lacks_fault = measure.is_check && doubts.at(point, measure.index) == Doubt::unfired_fault;
+    if (cell.estimate && !cell.is_doubtful && !lacks_fault)
       cells.push_back(std::move(cell));
     else if (report.figures[point].runs > 0)
       untested.push_back(point);

@@ -9,6 +9,7 @@
 #include "lab/report/changed_run.hpp"
 #include "lab/scenario/cost/costs.hpp"
 #include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/variant.hpp"
 #include "lab/sweep/engine/crew.hpp"
 #include "lab/sweep/engine/experiment.hpp"
 #include "lab/sweep/engine/probability.hpp"
@@ -57,8 +58,7 @@ void add_own_run(SweepReport& report, std::size_t jobs, const std::function<bool
     return sets_expectation(one) && !one.pointer.starts_with("/experiment");
   });
   Json values = plan.scenario;
-  if (is_asked && plan.is_experiment())
-    for (const Change& change : plan.changes) make_change(change, values, plan.lock_command);
+  if (is_asked && plan.is_experiment()) apply_changes(plan.changes, values, plan.lock_command);
   const Json expect = values.value("expect", Json::object());
   if (expect.size() == expect.count("caveats") || is_interrupted()) return;
   // The stored runs of another version, and the runs of a changed scenario, are not about today's run of the file.

@@ -1,43 +1,30 @@
-// Two scenarios side by side, and what the pairs of their runs say: as a page for a terminal, for programs, and for a
-// browser.
+// A sweep with two points side by side, and what the pairs of their runs say: as a page for a terminal, for programs,
+// and for a browser.
 #pragma once
 
 #include <array>
-#include <optional>
 #include <string>
 #include <vector>
 
 #include "lab/report/console.hpp"
 #include "lab/scenario/format/settings.hpp"
 #include "lab/sweep/report/pairing.hpp"
-#include "lab/scenario/variation.hpp"
+#include "lab/sweep/engine/figures.hpp"
 
 namespace lockstep {
 
-struct ComparedSide {
-  std::string name;  ///< "A"
-  std::string file;
-  std::vector<Change> changes;
-  Json json;  ///< the file, with the changes made
-  Scenario scenario;
-};
-
+/// The sides are numbered as the points of the report, whose variants are "A" and "B".
 struct Comparison {
-  std::array<ComparedSide, 2> sides;
-  std::uint64_t seed = 1;
-  std::optional<Duration> until;
-  double confidence = 0.95;
-  std::uint64_t pairs = 0;  ///< that were run
-  Pairing pairing;
+  const SweepReport& report;
+  const std::array<SweepPlan, 2>& plans;  ///< of each side alone, since their files may differ
+  const Pairing& pairing;
+  bool has_own_seed = false;  ///< instead of A's
 };
 
-/// " --with /algorithm/ttl=5s"
-std::string changes_of(const ComparedSide& side);
-
-/// Which side did better, and by how much: one or two sentences.
+/// Which side did better, and by how much; or first, why the runs cannot tell.
 std::string answer_of(const Comparison& comparison);
 
-std::string comparison_page(const Console& console, const Comparison& comparison);
+std::string comparison_page(const Console& console, const Comparison& comparison, bool has_details);
 std::string comparison_json(const Comparison& comparison);
 /// Self-contained, as the page of a sweep.
 std::string comparison_html(const Comparison& comparison);
@@ -51,16 +38,19 @@ std::vector<std::size_t> seen_checks(const Comparison& comparison);
 struct ComparedRow {
   std::string what, a, b, difference;
   bool is_clear = false;
-  std::string verdict() const { return is_clear ? "no" : "maybe"; }
+  bool is_doubtful = false;  ///< the runs of a side could not show it
+  std::string verdict() const { return is_doubtful ? "unknown" : is_clear ? "no" : "maybe"; }
 };
 std::vector<ComparedRow> rows_of(const Comparison& comparison);
 
 /// What both sides simulate, and where the second differs: "lock", "lock of B".
 std::vector<SettingLine> assumptions_of(const Comparison& comparison);
-std::vector<std::string> warnings_about(const Comparison& comparison);
 
 /// What each side is, as words: "as it is", "with lease 20s".
-std::string words_of(const Comparison& comparison, const ComparedSide& side);
+std::string words_of(const Comparison& comparison, std::size_t side);
+
+/// "1000 runs of 2 minutes".
+std::string words_of_runs(const Comparison& comparison, std::size_t side);
 
 /// Commands that show runs in which only one side was hit, each behind "only A: " or "only B: ".
 std::vector<std::string> examples_of(const Comparison& comparison);

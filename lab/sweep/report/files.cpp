@@ -8,12 +8,14 @@
 #include "lab/report/seed_text.hpp"
 #include "lab/report/test_cases.hpp"
 #include "lab/sweep/experiment/caveats.hpp"
+#include "lab/sweep/experiment/doubts.hpp"
 #include "lab/sweep/experiment/results.hpp"
 #include "lab/report/exports/markup.hpp"
 #include "lab/sweep/experiment/leads.hpp"
 #include "lab/sweep/report/rows_csv.hpp"
 #include "lab/sweep/report/table.hpp"
 #include "lab/sweep/engine/answer.hpp"
+#include "lab/sweep/report/warnings.hpp"
 #include "lab/sweep/engine/seeds.hpp"
 #include "lab/scenario/value_list.hpp"
 
@@ -50,10 +52,6 @@ Json json_of_pooled(const std::optional<Pooled>& pooled) {
   return json;
 }
 
-bool is_exercised(const SweepReport& report, std::size_t point, std::size_t check) {
-  return experiment::why_not_exercised(report, point, check).empty();
-}
-
 void add_experiment(const SweepReport& report, std::size_t point, Json& line) {
   line["variant"] = report.points[point].variant.empty() ? Json() : Json(report.points[point].variant);
   line["not_applying"] = report.points[point].not_applying;
@@ -85,7 +83,7 @@ std::string sweep_csv(const SweepReport& report) {
     const PointFigures& point = report.figures[i];
     std::string front = csv_point(report, i);
     front += fmt::format(",{},{},{}", point.runs, name_of(point.finished),
-                         report.plan.rules.claim ? name_of(point.answer()) : "");
+                         report.plan.rules.claim ? name_of(experiment::decision_at(report, i)) : "");
     std::string back = fmt::format(",{},{},{},{}", point.acquisitions, point.refusals, csv_number(point.throughput),
                                    csv_number(point.latency_mean_ns));
     for (const auto& time : point.latency_ns) back += time ? fmt::format(",{}", *time) : ",";
@@ -97,7 +95,7 @@ std::string sweep_csv(const SweepReport& report) {
       if (report.unrecorded[check]) continue;
       const CheckFigures& figures = point.checks[check];
       // A rate of 0 would claim that a check held which no run could have violated.
-      const bool was_exercised = is_exercised(report, i, check);
+      const bool was_exercised = experiment::is_exercised(report, i, check);
       const auto rate = [was_exercised](const std::optional<Estimate>& one) { return csv_estimate(was_exercised ? one : std::nullopt); };
       text += front + fmt::format(",{},{},{},", hit_name(check), figures.runs, figures.violations) + rate(figures.per_run) +
               fmt::format(",{},{},", interval_name(report.plan), number(report.plan.confidence)) +
@@ -124,6 +122,8 @@ std::string sweep_jsonl(const SweepReport& report) {
   const std::vector<std::vector<analysis::Caveat>> by_point = experiment::caveats_by_point(report);
   const std::vector<experiment::Judged> judged = experiment::judge(report);
   const std::vector<std::optional<std::size_t>> baselines = experiment::baseline_points(report);
+  const experiment::Doubts doubts(report);
+  const std::size_t answered = experiment::answered_check(report);
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     const SweepPoint& at = report.points[i];
     const PointFigures& point = report.figures[i];
@@ -138,7 +138,7 @@ std::string sweep_jsonl(const SweepReport& report) {
         examples.push_back({{"replication", replication},
                             {"seed", std::to_string(replication_seed(at.scenario.seed, replication))},
                             {"command", replay_command(report.plan, at, replication)}});
-      const bool was_exercised = is_exercised(report, i, check);
+      const bool was_exercised = experiment::is_exercised(report, i, check);
       const auto rate = [was_exercised](const std::optional<Estimate>& one) { return json_estimate(was_exercised ? one : std::nullopt); };
       checks[hit_name(check)] = {{"runs", figures.runs},
                                  {"violations", figures.violations},
@@ -178,12 +178,14 @@ std::string sweep_jsonl(const SweepReport& report) {
                  {"finished", name_of(point.finished)}};
     if (report.plan.rules.claim)
       line["decision"] = {{"claim", hit_name(report.plan.hit) + " " + report.plan.rules.claim->text},
-                          {"answer", name_of(point.answer())}};
+                          {"answer", name_of(experiment::decision_at(report, i))}};
     line["interval"] = interval_name(report.plan);
     line["confidence"] = report.plan.confidence;
     line["checks"] = checks;
     line["estimates"] = estimates;
     line["answer"] = report.figures.size() == 1 ? Json(answer_of(report)) : Json(nullptr);
+    const std::string doubt = doubts.opening(answered, [](const auto&) { return std::string(); }, i);
+    line["no_verdict"] = doubt.empty() ? Json() : Json(doubt);
     line["jobs"] = point.jobs;
     line["grants"] = point.acquisitions;
     line["refusals"] = point.refusals;

@@ -6,6 +6,7 @@
 #include "lab/report/local_paths.hpp"
 #include "lab/scenario/format/outside_files.hpp"
 #include "lab/sweep/engine/chart_text.hpp"
+#include "lab/sweep/experiment/doubts.hpp"
 #include "lab/sweep/experiment/measures.hpp"
 #include "lab/sweep/report/chart.hpp"
 #include "lab/sweep/report/experiment_page.hpp"
@@ -123,8 +124,9 @@ class SweepHtml {
   Row figures_of(std::size_t point, std::size_t check) const {
     const CheckFigures& figures = report_.figures[point].checks[check];
     const std::optional<Estimate>& rate = figures.per_job ? figures.per_job : figures.per_acquisition;
-    return {fmt::format("{} of {}", grouped(figures.runs), grouped(report_.figures[point].runs)),
-            figures.per_run ? percent(*figures.per_run) : "-",
+    const std::string runs = fmt::format("{} of {}", grouped(figures.runs), grouped(report_.figures[point].runs));
+    if (!experiment::is_exercised(report_, point, check)) return {runs, "not exercised", "-"};
+    return {runs, figures.per_run ? percent(*figures.per_run) : "-",
             rate && check != any_check ? odds(*rate) : "-"};
   }
   Row figure_titles() const {
@@ -142,10 +144,11 @@ class SweepHtml {
       for (std::string& cell : figures_of(0, check)) row.push_back(std::move(cell));
       row.push_back(example(0, check));
       rows.push_back(std::move(row));
-      bars.push_back({hit_title(check), {report_.figures.front().checks[check].per_run.value_or(Estimate{})}});
+      if (experiment::is_exercised(report_, 0, check))
+        bars.push_back({hit_title(check), {report_.figures.front().checks[check].per_run.value_or(Estimate{})}});
     }
     if (rows.empty()) return;
-    html_ += scrolling(share_bars("Share of runs with a violation", bars));
+    if (!bars.empty()) html_ += scrolling(share_bars("Share of runs with a violation", bars));
     html_ += html_table("Brackets show confidence intervals", names, rows, 1);
   }
 
@@ -166,7 +169,7 @@ class SweepHtml {
     for (std::size_t i = 0; i < report_.points.size(); ++i) {
       Row row = values_of(i);
       for (std::string& cell : figures_of(i, check)) row.push_back(std::move(cell));
-      if (decides) row.emplace_back(name_of(report_.figures[i].decision));
+      if (decides) row.emplace_back(name_of(experiment::decision_at(report_, i)));
       row.push_back(example(i, check));
       rows.push_back(std::move(row));
     }

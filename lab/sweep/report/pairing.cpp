@@ -5,9 +5,6 @@
 #include <boost/math/distributions/normal.hpp>
 #include <cmath>
 
-#include "sim/check/conclusion.hpp"
-#include "lab/sweep/engine/run_measures.hpp"
-
 namespace lockstep {
 namespace {
 
@@ -33,24 +30,6 @@ std::optional<double> gain(double variance_a, double variance_b, double variance
 
 }  // namespace
 
-SideRun side_run_of(const Run& run) {
-  SideRun side;
-  for (const Violation& violation : run.violations) side.hit[static_cast<std::size_t>(violation.check)] = true;
-  side.hit[any_check] = !run.violations.empty();
-  side.hit[data_check] = harm_of(run.violations) == Harm::data;
-  const RunMeasures measures(run);
-  side.acquisitions = measures.acquisitions;
-  side.jobs = measures.jobs;
-  for (const Violation& violation : run.violations) side.done_twice += violation.check == Check::ran_twice ? 1 : 0;
-  double sum = 0;
-  for (const std::int64_t wait : measures.waits) sum += static_cast<double>(wait);
-  if (!measures.waits.empty()) side.wait_ns = sum / static_cast<double>(measures.waits.size());
-  const double lock_ns = static_cast<double>(run.trace.end().ns()) * static_cast<double>(measures.locks);
-  if (lock_ns > 0) side.wanted = static_cast<double>(measures.wanted_ns) / lock_ns;
-  side.outcome = outcome_of(run, measures);
-  return side;
-}
-
 void PairedNumbers::add(double a, double b) {
   ++count;
   sum_a += a;
@@ -64,7 +43,8 @@ void PairedNumbers::add(double a, double b) {
   if (b > a) ++b_larger;
 }
 
-void Pairing::add(std::uint64_t replication, const SideRun& a, const SideRun& b) {
+void Pairing::add(const RunCounts& a, const RunCounts& b) {
+  const std::uint64_t replication = pairs++;
   for (std::size_t i = 0; i < hits_in_use(); ++i) {
     PairedHits& check = hits[i];
     if (a.hit[i] && b.hit[i]) {
@@ -80,11 +60,17 @@ void Pairing::add(std::uint64_t replication, const SideRun& a, const SideRun& b)
     }
   }
   acquisitions.add(static_cast<double>(a.acquisitions), static_cast<double>(b.acquisitions));
-  wanted.add(a.wanted, b.wanted);
   jobs.add(static_cast<double>(a.jobs), static_cast<double>(b.jobs));
   done_twice.add(static_cast<double>(a.done_twice), static_cast<double>(b.done_twice));
-  all_alike = all_alike && a.outcome == b.outcome;
   if (a.wait_ns && b.wait_ns) wait_ns.add(*a.wait_ns, *b.wait_ns);
+}
+
+void Pairing::add(std::size_t side, const Batch& batch) {
+  for (std::size_t i = 0; i < batch.each_run.size(); ++i) waiting_[side].emplace(batch.runs.first + i, batch.each_run[i]);
+  while (waiting_[0].contains(pairs) && waiting_[1].contains(pairs)) {
+    const auto a = waiting_[0].extract(pairs), b = waiting_[1].extract(pairs);
+    add(a.mapped(), b.mapped());
+  }
 }
 
 Interval paired_difference(const PairedHits& hits, double confidence) {

@@ -7,26 +7,14 @@
 
 #include <array>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <vector>
 
-#include "lab/scenario/run.hpp"
 #include "lab/report/interval.hpp"
-#include "lab/sweep/engine/tally.hpp"
+#include "lab/sweep/engine/schedule.hpp"
 
 namespace lockstep {
-
-/// What is kept of one run of one side.
-struct SideRun {
-  CheckTable<bool, hit_count> hit{};  ///< by each check, by any, and in its data
-  std::uint64_t acquisitions = 0;
-  std::optional<double> wait_ns;  ///< mean from the wish to the grant
-  std::uint64_t jobs = 0;         ///< that were due
-  std::uint64_t done_twice = 0;   ///< of them
-  double wanted = 0;              ///< share of the time in which somebody waited for a lock
-  std::uint64_t outcome = 0;      ///< equal for runs that come out the same
-};
-SideRun side_run_of(const Run& run);
 
 /// Runs in which a check found something on both sides, on one of them, on none.
 struct PairedHits {
@@ -50,13 +38,18 @@ struct Pairing {
   CheckTable<PairedHits, hit_count> hits;
   PairedNumbers wait_ns;
   PairedNumbers acquisitions;
-  PairedNumbers wanted;
   PairedNumbers jobs;
   PairedNumbers done_twice;
-  bool all_alike = true;  ///< in each pair both runs came out the same
+  std::uint64_t pairs = 0;
 
   /// Needs: called in order of the replications, so that sums of real numbers are the same each time.
-  void add(std::uint64_t replication, const SideRun& a, const SideRun& b);
+  void add(const RunCounts& a, const RunCounts& b);
+  /// A batch of a sweep with two points that keeps each run. Batches may come in any order: a run waits here for its
+  /// partner, and for all before them.
+  void add(std::size_t side, const Batch& batch);
+
+ private:
+  std::array<std::map<std::uint64_t, RunCounts>, 2> waiting_;  // by side and replication
 };
 
 /// Of the difference p(B) - p(A). T. Tango, "Equivalence test and confidence interval for the difference in proportions

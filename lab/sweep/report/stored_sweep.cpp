@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include "lab/input/problem.hpp"
-#include "lab/sweep/engine/further_runs.hpp"
 #include "lab/sweep/report/program_version.hpp"
 
 namespace lockstep {
@@ -91,16 +90,11 @@ StoredPoints stored_points(const JournalContent& journal, const SweepPlan& plan)
   return stored;
 }
 
-std::vector<std::vector<Batch>> stored_batches(const JournalContent& journal, const SweepPlan& plan,
-                                               const std::vector<SweepPoint>& points) {
+std::vector<std::vector<Batch>> stored_batches(const JournalContent& journal, const std::vector<SweepPoint>& points) {
   std::vector<std::vector<Batch>> batches(points.size());
-  for (std::size_t i = 0; i < points.size(); ++i) {
+  for (std::size_t i = 0; i < points.size(); ++i)
     if (const auto found = journal.batches.find(points[i].key); found != journal.batches.end())
       batches[i] = found->second;
-    // They would hide the violations just after their end.
-    if (continues_runs(plan, points[i]))
-      std::erase_if(batches[i], [](const Batch& one) { return one.tally.after_end.not_continued > 0; });
-  }
   return batches;
 }
 

@@ -26,8 +26,7 @@ struct StoredPoints : SweepPoints {
 StoredPoints stored_points(const JournalContent& journal, const SweepPlan& plan);
 
 /// In the order of the points.
-std::vector<std::vector<Batch>> stored_batches(const JournalContent& journal, const SweepPlan& plan,
-                                               const std::vector<SweepPoint>& points);
+std::vector<std::vector<Batch>> stored_batches(const JournalContent& journal, const std::vector<SweepPoint>& points);
 
 /// As report_of, with the journal's version and without the checks that it does not record.
 SweepReport stored_report(const JournalContent& journal, const SweepPlan& plan, const StoredPoints& stored,

@@ -2,8 +2,10 @@
 #include "lab/sweep/report/table.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 
 #include "lab/report/table.hpp"
 #include "lab/report/text_page.hpp"
@@ -12,6 +14,8 @@
 #include "lab/sweep/engine/answer.hpp"
 #include "lab/sweep/engine/assumptions.hpp"
 #include "lab/sweep/engine/place_words.hpp"
+#include "lab/sweep/experiment/doubts.hpp"
+#include "lab/sweep/experiment/results.hpp"
 
 namespace lockstep {
 namespace {
@@ -24,8 +28,9 @@ std::string time_or_dash(const std::optional<std::int64_t>& ns) {
 }
 
 /// How often a check found something at a point, without the number of runs.
-Cells hit_cells(const PointFigures& point, std::size_t check) {
-  const CheckFigures& figures = point.checks[check];
+Cells hit_cells(const SweepReport& report, std::size_t point, std::size_t check) {
+  if (!experiment::is_exercised(report, point, check)) return {"0", "not exercised", "-"};
+  const CheckFigures& figures = report.figures[point].checks[check];
   // Violations of several kinds are often the same event, so they do not add up to a rate.
   const std::optional<Estimate>& rate = figures.per_job ? figures.per_job : figures.per_acquisition;
   return {fmt::format("{}", figures.runs), figures.per_run ? percent(*figures.per_run) : "-",
@@ -47,7 +52,7 @@ void point_table(TextPage& page, const SweepReport& report, const Cells& titles,
     Cells row;
     for (const Json& value : report.points[i].values)
       row.push_back(shortened(plain(axis_label(value)), value_columns));
-    for (std::string& cell : add(report.figures[i])) row.push_back(std::move(cell));
+    for (std::string& cell : add(i)) row.push_back(std::move(cell));
     rows.push_back(std::move(row));
   }
   page.table(all, rows, words);
@@ -61,7 +66,7 @@ void write_checks(TextPage& page, const SweepReport& report, const std::vector<s
   std::vector<Cells> rows;
   for (const std::size_t check : checks) {
     Cells row = {hit_title(check)};
-    for (std::string& cell : hit_cells(report.figures.front(), check)) row.push_back(std::move(cell));
+    for (std::string& cell : hit_cells(report, 0, check)) row.push_back(std::move(cell));
     rows.push_back(std::move(row));
   }
   page.table(titles, rows, 1);
@@ -75,21 +80,21 @@ void write_checks_of_points(TextPage& page, const SweepReport& report, const std
   titles.front() = "runs";
   const bool decides = report.plan.rules.claim.has_value();
   if (decides) titles.push_back(report.plan.rules.claim->text);
-  point_table(page, report, titles, [&](const PointFigures& point) {
-    Cells cells = hit_cells(point, first);
-    cells.front() += fmt::format(" of {}", point.runs);
-    if (decides) cells.emplace_back(name_of(point.decision));
+  point_table(page, report, titles, [&](std::size_t point) {
+    Cells cells = hit_cells(report, point, first);
+    cells.front() += fmt::format(" of {}", report.figures[point].runs);
+    if (decides) cells.emplace_back(name_of(experiment::decision_at(report, point)));
     return cells;
   });
   if (checks.size() == 1) return;
   page.heading("Other violations, as a share of runs");
   titles.clear();
   for (std::size_t i = 1; i < checks.size(); ++i) titles.push_back(hit_title(checks[i]));
-  point_table(page, report, titles, [&](const PointFigures& point) {
+  point_table(page, report, titles, [&](std::size_t point) {
     Cells cells;
     for (std::size_t i = 1; i < checks.size(); ++i) {
-      const std::optional<Estimate>& share = point.checks[checks[i]].per_run;
-      cells.push_back(share ? percent(share->value) : "-");
+      const std::optional<Estimate>& share = report.figures[point].checks[checks[i]].per_run;
+      cells.push_back(!experiment::is_exercised(report, point, checks[i]) ? "not exercised" : share ? percent(share->value) : "-");
     }
     return cells;
   });
@@ -119,7 +124,7 @@ void write_questions(TextPage& page, const SweepReport& report) {
   for (std::size_t i = 0; i < questions.size(); ++i) {
     if (i > 0) page.raw("");
     page.line(plain(questions[i].text));
-    point_table(page, report, titles, [&](const PointFigures& point) { return cells(point, i); });
+    point_table(page, report, titles, [&](std::size_t point) { return cells(report.figures[point], i); });
   }
 }
 
@@ -127,17 +132,23 @@ void write_never_seen(TextPage& page, const SweepReport& report, const std::vect
   const analysis::Verdict verdict = report.verdict();
   // Stored runs of earlier releases do not say what they exercised.
   const bool is_known = report.figures.front().observed.has(analysis::Observation::run);
-  std::string never;
+  std::map<std::vector<std::size_t>, Cells> never;  // by the points that exercised them
   for (const analysis::CheckVerdict& one : verdict.checks)
     if (const auto check = static_cast<std::size_t>(one.check);
         !report.unrecorded[check] && std::find(checks.begin(), checks.end(), check) == checks.end() &&
-        ((one.is_relevant && one.status == analysis::CheckStatus::held) || (!is_known && !report.settings_are_known)))
-      never += (never.empty() ? "" : ", ") + hit_title(check);
+        ((one.is_relevant && one.status == analysis::CheckStatus::held) || (!is_known && !report.settings_are_known))) {
+      std::vector<std::size_t> points;
+      for (std::size_t point = 0; point < report.points.size(); ++point)
+        if (!is_known || experiment::is_exercised(report, point, check)) points.push_back(point);
+      never[points].push_back(hit_title(check));
+    }
   std::uint64_t fewest = UINT64_MAX;
   for (const PointFigures& point : report.figures) fewest = std::min(fewest, point.runs);
-  if (!never.empty() && fewest > 0)
-    page.paragraph(fmt::format("Not observed (each below {} of runs): {}.",
-                               percent(interval_of(report.plan, 0, fewest).high), never));
+  for (const auto& [points, titles] : never)
+    if (!points.empty() && fewest > 0)
+      page.paragraph(fmt::format("Not observed{} (each below {} of runs): {}.",
+                                 points.size() < report.points.size() ? ' ' + experiment::where(report, points) : "",
+                                 percent(interval_of(report.plan, 0, fewest).high), fmt::join(titles, ", ")));
   if (const std::string idle = verdict.not_exercised_text(); is_known && !idle.empty())
     page.paragraph("Not exercised: " + idle + ".");
 }
@@ -146,7 +157,8 @@ void write_work(TextPage& page, const SweepReport& report) {
   page.heading("Performance");
   if (report.points.size() > 1) {
     point_table(page, report, {"grants/s", "p50", "p99", "idle", "wasted"},
-                [](const PointFigures& point) -> Cells {
+                [&report](std::size_t i) -> Cells {
+                  const PointFigures& point = report.figures[i];
                   return {point.throughput ? short_number(*point.throughput) : "-", time_or_dash(point.latency_ns[0]),
                           time_or_dash(point.latency_ns[2]),
                           point.obtainable ? percent(1 - *point.obtainable) : "-", percent_or_dash(point.in_vain)};

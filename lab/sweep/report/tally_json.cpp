@@ -84,7 +84,6 @@ Json json_of(const Tally& tally) {
           {"after_end", after_end},
           {"longer_ns", tally.after_end.length_ns},
           {"unfinished", tally.after_end.unfinished},
-          {"not_continued", tally.after_end.not_continued},
           {"unserved", tally.unserved},
           {"evidence", json_of_evidence(tally.evidence)},
           {"costs", json_of_costs(tally.costs)}};
@@ -140,7 +139,6 @@ std::optional<Tally> tally_from(const Json& json) {
         read_stored(count, tally.after_end.violations[hit]);
     read_stored(at["longer_ns"], tally.after_end.length_ns);
     read_stored(at["unfinished"], tally.after_end.unfinished);
-    read_if_given(at["not_continued"], tally.after_end.not_continued);
   }
   read_if_given(at["unserved"], tally.unserved);
   if (at["evidence"].is_given() && !read_evidence(at["evidence"].value(), tally.evidence)) return std::nullopt;

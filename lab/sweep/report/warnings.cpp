@@ -9,6 +9,7 @@
 #include "lab/sweep/engine/answer.hpp"
 #include "lab/sweep/engine/place_words.hpp"
 #include "lab/sweep/experiment/caveats.hpp"
+#include "lab/sweep/experiment/doubts.hpp"
 #include "lab/sweep/experiment/results.hpp"
 
 namespace lockstep {
@@ -20,9 +21,8 @@ std::string_view kind_of(const FaultSpec& fault) {
   return "fault";
 }
 
-}  // namespace
-
-std::vector<std::string> warnings_about(const Scenario& scenario) {
+/// What can be said before anything has run.
+std::vector<std::string> warnings_before_runs(const Scenario& scenario) {
   std::vector<std::string> warnings = warnings_of(scenario);
   for (const FaultSpec& fault : scenario.faults)
     if (fault.every && fault.processes.size() > 1)
@@ -32,6 +32,7 @@ std::vector<std::string> warnings_about(const Scenario& scenario) {
   return warnings;
 }
 
+/// When `wanted` is the share of the time in which somebody waited for the lock; empty when that is no reason to warn.
 std::string warning_about_full_lock(double wanted, double grants_per_run) {
   // In a story of a few grants somebody may well wait from beginning to end.
   constexpr double always = 0.95, many = 10;
@@ -40,6 +41,18 @@ std::string warning_about_full_lock(double wanted, double grants_per_run) {
       "The lock is saturated: it had waiters {} of the time. Under this much contention, the numbers describe a queue "
       "that never drains, not a system with spare capacity.",
       percent(wanted));
+}
+
+}  // namespace
+
+std::string answer_of(const SweepReport& report) {
+  const experiment::Doubts doubts(report);
+  const std::size_t subject = experiment::answered_check(report);
+  const std::string opening = doubts.opening(subject, [&report](const std::vector<std::size_t>& points) {
+    return points.size() == report.points.size() ? "" : experiment::where(report, points);
+  });
+  const std::string findings = findings_of(report, doubts.trusted(subject));
+  return opening + (opening.empty() || findings.empty() ? "" : " ") + findings;
 }
 
 std::string after_verdict(const SweepReport& report, const std::string& answer) {
@@ -61,7 +74,7 @@ std::vector<std::string> warnings_about(const SweepReport& report) {
       add(fmt::format("Left out: {}, since {}.", one.text, one.found));
   constexpr std::size_t warnings_max = 4;
   for (const SweepPoint& point : report.points)
-    for (std::string& warning : warnings_about(point.scenario))
+    for (std::string& warning : warnings_before_runs(point.scenario))
       if (report.settings_are_known && warnings.size() < warnings_max) add(std::move(warning));
 
   for (const SweepPoint& point : report.points)

@@ -10,6 +10,8 @@
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/link/untrusted.hpp"
 #include "lab/teach/course/fields.hpp"
+#include "lab/teach/course/released_phrases.hpp"
+#include "lab/teach/course/step_events.hpp"
 #include "lab/teach/exercise/exercise.hpp"
 #include "lab/teach/grade/grade.hpp"
 
@@ -130,7 +132,7 @@ class LessonReader {
     if (at.is_object()) lesson_.scenario["title"] = lesson_.title;
     const std::optional<Scenario> scenario = scenario_of(lesson_.scenario, "/scenario");
     if (!scenario) return;
-    lesson_.walkthrough = std::make_shared<Walkthrough>(picture::record(*scenario), stage::Telling::scripted);
+    lesson_.walkthrough = std::make_shared<Walkthrough>(picture::record(*scenario), stage::Telling::lesson);
     read_script();
     lesson_.exercise = lesson_.scenario;
     for (const Change& change : read_changes(fields_.find("task_with")))
@@ -164,6 +166,55 @@ class LessonReader {
     if (read.exercise) lesson_.graded.pop_back();  // what may be changed: the controls allow nothing else
   }
 
+  using SlidePlace = std::vector<Slide>::iterator;
+
+  SlidePlace slide_of_event(const JsonCursor& at, SlidePlace from) {
+    const Fields fields(at, {"event"}, {"subject", "occurrence"});
+    EventName event{fields.text("event"), fields.text("subject")};
+    const auto end = lesson_.slides.end();
+    if (const std::optional<JsonCursor> occurrence = fields.find("occurrence")) {
+      if (!occurrence->value().is_number_integer() || occurrence->value() < 1)
+        return occurrence->expected("a whole number from 1"), end;
+      event.occurrence = occurrence->value().get<std::size_t>();
+    }
+    if (const std::vector<std::string> kinds = event_kinds(); std::count(kinds.begin(), kinds.end(), event.kind) == 0) {
+      fields.find("event").value_or(at).expected(quoted_choice(kinds));
+      return end;
+    }
+    const std::optional<std::size_t> step = step_of(*lesson_.walkthrough, event);
+    const auto found =
+        std::find_if(from, end, [step](const Slide& slide) { return slide.is_step && slide.snapshot - 1 == step; });
+    if (found == end) complain_of_step(at, "no further step is that event", from);
+    return found;
+  }
+
+  SlidePlace slide_of_quote(const JsonCursor& at, const std::string& words, SlidePlace from) {
+    const auto end = lesson_.slides.end();
+    const auto has_words = [&words](const std::string& sentence) { return sentence.find(words) != std::string::npos; };
+    // Older words come first, so that a stored lesson keeps its steps.
+    for (const std::optional<bool> is_first_release :
+         {std::optional(true), std::optional(false), std::optional<bool>()}) {
+      const auto found = std::find_if(from, end, [&](const Slide& slide) {
+        if (words.empty() || !slide.is_step) return words.empty();
+        const stage::Step& step = lesson_.walkthrough->steps[slide.snapshot - 1];
+        const std::vector<std::string> sentences =
+            is_first_release ? released_sentences(lesson_.walkthrough->recording->account, step, *is_first_release)
+                             : std::vector{step.text};
+        return std::any_of(sentences.begin(), sentences.end(), has_words);
+      });
+      if (found != end) return found;
+    }
+    complain_of_step(at, fmt::format("no further step has {} in its sentence", quote(words)), from);
+    return end;
+  }
+
+  void complain_of_step(const JsonCursor& at, const std::string& problem, SlidePlace from) {
+    std::string rest;
+    for (auto slide = from; slide != lesson_.slides.end(); ++slide)
+      if (slide->is_step) rest += "\n      " + line_of(*lesson_.walkthrough, *slide);
+    at.complain(fmt::format("{}. They are:{}", problem, rest));
+  }
+
   /// Each entry looks for its step from that of the entry before.
   void read_script() {
     std::vector<Slide>& slides = lesson_.slides = slides_of(*lesson_.walkthrough, lesson_.question);
@@ -173,20 +224,13 @@ class LessonReader {
       const Fields fields = has("ask")   ? Fields(entry, {"before", "ask", "options", "answer", "because"})
                             : has("end") ? Fields(entry, {"end"})
                                          : Fields(entry, {"after", "say"});
-      const std::string words = fields.text(has("ask") ? "before" : has("end") ? "end" : "after");
-      const auto find_by = [&](std::string stage::Step::*wording) {
-        return std::find_if(place + (has("ask") ? 1 : 0), slides.end(), [&](const Slide& slide) {
-          return words.empty() ||
-                 (slide.is_step &&
-                  (lesson_.walkthrough->steps[slide.snapshot - 1].*wording).find(words) != std::string::npos);
-        });
-      };
-      auto found = find_by(&stage::Step::cue);
-      if (found == slides.end()) found = find_by(&stage::Step::text);
+      const char* const key = has("ask") ? "before" : has("end") ? "end" : "after";
+      const auto from = place + (has("ask") ? 1 : 0);
+      const std::optional<JsonCursor> anchor = fields.find(key);
+      const auto found =
+          anchor && anchor->is_object() ? slide_of_event(*anchor, from) : slide_of_quote(entry, fields.text(key), from);
       if (found == slides.end()) {
-        std::string rest;
-        for (auto slide = place + 1; slide != slides.end(); ++slide) rest += "\n      " + slide->text;
-        entry.complain(fmt::format("no further step has {} in its sentence. They are:{}", quote(words), rest));
+        continue;
       } else if (has("ask")) {
         place = slides.insert(found, prediction_of(fields, found->snapshot - (found->is_step ? 1 : 0))) + 1;
       } else if (has("end")) {
@@ -215,6 +259,11 @@ class LessonReader {
 };
 
 }  // namespace
+
+std::string line_of(const Walkthrough& run, const Slide& step) {
+  const std::optional<EventName> event = event_of(run, step.snapshot - 1);
+  return event ? step.text + "  " + compact_text(json_of(*event)) : step.text;
+}
 
 Json Lesson::values_with(const Choices& choices) const {
   Json values = exercise;

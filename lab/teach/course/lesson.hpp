@@ -43,6 +43,9 @@ struct Lesson {
   Json values_with(const Choices& choices) const;
 };
 
+/// For an author: its sentence, and its event as a script names it. Needs: the slide is a step of that run.
+std::string line_of(const Walkthrough& run, const Slide& step);
+
 struct ReadLesson {
   std::shared_ptr<const Lesson> lesson;
   std::vector<Problem> problems;

@@ -59,7 +59,7 @@ stage::Transition Player::transition() const {
 }
 
 Player player_of(const Scenario& scenario, std::string opening) {
-  auto walkthrough = std::make_shared<const Walkthrough>(picture::record(scenario), stage::Telling::full);
+  auto walkthrough = std::make_shared<const Walkthrough>(picture::record(scenario), stage::Telling::attempt);
   std::vector<Slide> slides = slides_of(*walkthrough, std::move(opening));
   return {std::move(walkthrough), std::move(slides)};
 }

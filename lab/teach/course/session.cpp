@@ -1,17 +1,13 @@
 #include "lab/teach/course/session.hpp"
 
+#include <algorithm>
+
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/link/untrusted.hpp"
+#include "lab/teach/course/place.hpp"
 
 namespace lockstep::course {
-namespace {
-
-const Json& member_of(const Json& object, std::string_view key) {
-  static const Json absent;
-  return object.is_object() && object.contains(key) ? object.at(key) : absent;
-}
-
-}  // namespace
+namespace {}  // namespace
 
 grading::Grade grade_text(const Json& exercise, std::string_view text, const std::string& file_name,
                           const grading::GradeOptions& options) {
@@ -45,8 +41,12 @@ Json Session::progress() const {
     }
   for (std::size_t i = 0; i < choices_.size(); ++i)
     choices[lesson_->controls[i].label] = lesson_->controls[i].options[choices_[i]].label;
-  return {{"slide", slides_.position()},   {"answers", answers},  {"at_task", is_at_task_}, {"choices", choices},
-          {"tested", test_ != Test::none}, {"solved", is_solved_}};
+  return {{"place", place_of(*lesson_, slides_.position())},
+          {"answers", answers},
+          {"at_task", is_at_task_},
+          {"choices", choices},
+          {"tested", test_ != Test::none},
+          {"solved", is_solved_}};
 }
 
 void Session::restore(const Json& progress) {
@@ -60,8 +60,7 @@ void Session::restore(const Json& progress) {
       if (given == options[i]) slides_.answer(i);
     if (given == Json("") && slides_.position() == position) slides_.answer(options.size());
   }
-  const Json& slide = member_of(progress, "slide");
-  slides_.go_to(slide.is_number_unsigned() ? slide.get<std::size_t>() : 0);
+  slides_.go_to(position_in(*lesson_, progress));
   for (std::size_t c = 0; c < choices_.size(); ++c) {
     const Control& control = lesson_->controls[c];
     for (std::size_t i = 0; i < control.options.size(); ++i)
@@ -121,7 +120,7 @@ void Session::show_run(Json values, const std::string& opening, bool has_steps) 
   try {
     if (!read.scenario) throw RunError(first_problem(read.problems));
     auto walkthrough =
-        std::make_shared<const Walkthrough>(picture::record(std::move(*read.scenario)), stage::Telling::full);
+        std::make_shared<const Walkthrough>(picture::record(std::move(*read.scenario)), stage::Telling::attempt);
     std::vector<Slide> slides = slides_of(*walkthrough, opening);
     if (!has_steps) slides.resize(1);
     run_ = {std::move(walkthrough), std::move(slides)};

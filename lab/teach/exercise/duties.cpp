@@ -104,7 +104,7 @@ bool is_kept_on_purpose(const Acquisition& one, const Scenario& scenario, const 
 
 /// Where a client is stuck whose last acquisition of a lock is this one. Nothing: it is done with that lock.
 std::optional<Stage> stage_of(const Acquisition& one, const Scenario& scenario, const Run& run) {
-  if (one.refused) return Stage::gives_up;
+  if (one.refused) return one.cancelled ? std::nullopt : std::optional(Stage::gives_up);
   if (!one.granted) {
     const std::span<const Acquisition> all = run.history.acquisitions();
     const bool is_standby = std::any_of(all.begin(), all.end(), [&](const Acquisition& other) {
@@ -127,10 +127,14 @@ std::vector<Straggler> stragglers_of(const Scenario& scenario, const Run& run) {
   std::set<std::string_view> crashed;
   for (std::uint32_t i = 1; i <= run.trace.processes().size(); ++i)
     if (run.history.crash_after(ProcessId(i), 0)) crashed.insert(run.trace.name_of(ProcessId(i)));
+  std::set<std::string_view> cancelled;
+  for (const Fact& fact : run.trace.facts())
+    if (fact.kind == FactKind::cancelled) cancelled.insert(run.trace.name_of(fact.process));
   std::vector<Straggler> found;
   for (const ClientSpec& client : scenario.clients) {
     if (!has_end(client) || crashed.contains(client.name)) continue;
-    if (!last.contains(client.name)) found.push_back({client.name, Stage::never_asks});
+    if (!last.contains(client.name) && !cancelled.contains(client.name))
+      found.push_back({client.name, Stage::never_asks});
     for (const auto& [lock, one] : last[client.name])
       if (const std::optional<Stage> stage = stage_of(*one, scenario, run)) found.push_back({client.name, *stage});
   }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "algorithms/user/user_locks.hpp"
+#include "lab/analysis/contract/judge.hpp"
 
 namespace lockstep::grading {
 
@@ -33,7 +34,7 @@ analysis::Contract contract_for(const Exercise& exercise, const Scenario& scenar
   analysis::Contract contract = analysis::contract_of(scenario);
   // The exercise sets the terms, not the answer.
   contract.permits = 1;
-  contract.shared = contract.may_be_endless = false;
+  contract.shared = contract.may_be_endless = contract.needs_no_ttl = false;
   return contract;
 }
 
@@ -41,9 +42,13 @@ std::optional<Objection> broken_obligation(const Exercise& exercise, const analy
                                            const Scenario& scenario, const Run& run) {
   const std::optional<analysis::Breach> breach = first_breach(contract, scenario, run, ~obligations_of(exercise));
   if (!breach) return std::nullopt;
-  const std::string missed = breach->what + (breach->line == 0 ? "" : fmt::format(" (line {})", breach->line));
+  const std::string line = breach->line == 0 ? "" : fmt::format(" (line {})", breach->line);
   const std::string rule(name_of(breach->obligation));
-  return Objection{rule, fmt::format("it breaks the obligation {}: {}", rule, missed), missed, scenario};
+  return Objection{.rule = rule,
+                   .reason = fmt::format("it breaks the obligation {}: {}{}", rule, breach->what, line),
+                   .missed = describe_briefly(*breach, contract, scenario, run) + line,
+                   .shown_by = scenario,
+                   .fact = breach->fact};
 }
 
 }  // namespace lockstep::grading

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "lab/analysis/tested_cause/tested_cause.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/search/explore/explore.hpp"
 #include "lab/teach/exercise/assessment.hpp"
@@ -12,6 +11,7 @@
 #include "lab/teach/grade/allowed_faults.hpp"
 #include "lab/teach/grade/as_graded.hpp"
 #include "lab/teach/grade/contract_rules.hpp"
+#include "lab/teach/grade/feedback.hpp"
 #include "lab/teach/grade/plain_words.hpp"
 #include "lab/teach/grade/simplify.hpp"
 #include "lab/teach/grade/variants.hpp"
@@ -36,12 +36,12 @@ std::optional<Objection> objection_to_edits(const Exercise& exercise, const Json
   if (reason.empty()) reason = objection_to_faults(exercise, scenario);
   if (reason.empty()) return std::nullopt;
   Objection objection{"", reason, reason, std::nullopt, false};
-  if (reason.starts_with('/')) {
+  if (const std::string pointer = forbidden_change(adapted, values, scenario); !pointer.empty()) {
     std::vector<std::string> allowed;
-    for (const std::string& pointer : exercise.may_change) allowed.push_back(plain_setting(pointer, exercise.scenario));
-    objection.missed = fmt::format("this exercise does not let you change {}. You may change {}",
-                                   plain_setting(forbidden_change(adapted, values, scenario), exercise.scenario),
-                                   allowed.empty() ? "nothing" : in_a_row(allowed));
+    for (const std::string& one : exercise.may_change) allowed.push_back(plain_setting(one, exercise.scenario));
+    objection.missed =
+        fmt::format("this exercise does not let you change {}. You may change {}",
+                    plain_setting(pointer, exercise.scenario), allowed.empty() ? "nothing" : in_a_row(allowed));
   }
   return objection;
 }
@@ -56,31 +56,6 @@ std::optional<Objection> objection_to(const Exercise& exercise, const Json& valu
   if (found && exercise.is_fix) return without_needless_faults(exercise, effort.contract, std::move(*found), scenario);
   if (!found && exercise.is_fix) found = failing_variant(exercise, scenario, effort);
   return found;
-}
-
-/// If the objection is a violation, the other faults are marked as not having fired.
-void keep_faults_of_cause(const Objection& objection, Run& run) {
-  const auto violation = std::find_if(run.violations.begin(), run.violations.end(),
-                                      [&](const Violation& one) { return name_of(one.check) == objection.rule; });
-  if (violation == run.violations.end()) return;
-  const Cause cause = tested_cause_of(*objection.shown_by, run, *violation);
-  if (cause.fault_test != FaultTest::minimal) return;
-  std::fill(run.fault_begins.begin(), run.fault_begins.end(), TrueTime::max());
-  for (const Evidence& one : cause.evidence)
-    if (one.occurrence) run.fault_begins[one.occurrence->fault] = one.at;
-}
-
-std::string sentence_for(const Objection& objection, const Scenario* submitted, std::uint64_t events_max) {
-  if (!objection.has_circumstances || !objection.shown_by || submitted == nullptr) return sentence_of(objection.missed);
-  const Scenario& shown = *objection.shown_by;
-  Run seen;
-  try {
-    seen = run(shown, {.events_max = events_max});
-    keep_faults_of_cause(objection, seen);
-  } catch (const std::exception&) {
-    seen.fault_begins.resize(shown.faults.size());  // the error is the objection, and it came after the faults
-  }
-  return sentence_of(objection.missed + circumstances_of(shown, seen, *submitted));
 }
 
 Objection error_of(std::string reason, std::string_view lead, std::optional<Scenario> shown_by = std::nullopt) {

@@ -29,7 +29,7 @@ std::size_t count_of(const std::vector<GradebookRow>& rows, GradeResult result) 
 
 /// One line of valid UTF-8, of characters that XML allows.
 std::string printable(const std::string& text) {
-  constexpr std::size_t columns_max = 500;
+  constexpr std::size_t columns_max = 2500;
   std::string valid = utf8::repaired(text);
   for (const char* noncharacter : {"\xEF\xBF\xBE", "\xEF\xBF\xBF"}) boost::replace_all(valid, noncharacter, "?");
   return shortened(plain(valid), columns_max);

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "lab/analysis/index/short_times.hpp"
 #include "lab/analysis/metrics.hpp"
 #include "lab/analysis/number_bounds.hpp"
 #include "lab/analysis/waits.hpp"
@@ -13,7 +14,6 @@
 #include "lab/teach/exercise/duties.hpp"
 #include "lab/teach/grade/contract_rules.hpp"
 #include "lab/teach/grade/plain_words.hpp"
-#include "sim/services/list/words.hpp"
 
 namespace lockstep::grading {
 namespace {
@@ -22,8 +22,12 @@ bool is_among(const std::vector<Check>& checks, Check check) {
   return std::find(checks.begin(), checks.end(), check) != checks.end();
 }
 
-Objection objection_of(const Violation& violation, const Scenario& scenario, const Run& run) {
-  return {std::string(name_of(violation.check)), violation_text(violation), plain_violation(violation, run), scenario};
+Objection objection_of(const Violation& violation, const Scenario& scenario) {
+  return {.rule = std::string(name_of(violation.check)),
+          .reason = violation_text(violation),
+          .missed = short_text_of(violation),
+          .shown_by = scenario,
+          .check = violation.check};
 }
 
 /// The first violation that the goal forbids and no injected fault excuses. `length_needed`: of a run that could tell
@@ -52,25 +56,12 @@ std::string missing_failure(const Exercise& exercise, const Run& run) {
   return "";
 }
 
-/// Empty: somebody gets it, or nobody asks.
-std::string missing_grant(const Run& run) {
+/// The beginning of the first attempt, if nobody gets the lock.
+std::optional<std::size_t> missing_grant(const Run& run) {
   const std::span<const Acquisition> all = run.history.acquisitions();
   if (all.empty() || std::any_of(all.begin(), all.end(), [](const Acquisition& one) { return bool(one.granted); }))
-    return "";
-  std::string command;
-  for (const Fact& fact : run.trace.facts()) {
-    if (fact.kind != FactKind::message_sent || fact.acquisition != all.front().id ||
-        !words_of(fact.operation).has_payload)
-      continue;
-    if (fact.outcome != Outcome::none && (fact.extra != 0 || command.empty())) break;
-    const std::string text = run.trace.payload(fact.value).text();
-    if (fact.outcome == Outcome::none && command.empty())
-      command = text.substr(0, std::min<std::size_t>(text.find(' '), 24));
-    if (fact.outcome != Outcome::none)
-      return fmt::format("nobody gets the lock: {} returned {}, and acquire returned no lease", command,
-                         text.substr(text.starts_with("(integer) ") ? 10 : 0, 60));
-  }
-  return "nobody gets the lock: acquire never returns a lease";
+    return std::nullopt;
+  return all.front().started.fact;
 }
 
 std::string missed_number(const Exercise& exercise, const Scenario& scenario, const Run& run) {
@@ -98,26 +89,31 @@ std::optional<Objection> objection_to_own_run(const Exercise& exercise, const an
                                               const Scenario& scenario, const Run& run) {
   const std::string reason = objection_to_run(exercise, scenario, run);
   if (reason.empty()) return broken_obligation(exercise, contract, scenario, run);
-  for (const Violation& violation : run.violations)
-    if (is_among(exercise.goal.never, violation.check) && reason == violation_text(violation))
-      return objection_of(violation, scenario, run);
   const auto plainly = [&](std::string missed) { return Objection{"", reason, std::move(missed), scenario, false}; };
   if (run.counters.events > exercise.events_max) return plainly("the run takes too many steps");
+  for (const Violation& violation : run.violations)
+    if (is_among(exercise.goal.never, violation.check)) return objection_of(violation, scenario);
   const std::string idle = idle_fault_phrase(exercise, scenario, run);
   if (const std::string missed = missing_failure(exercise, run); !missed.empty())
     return plainly(idle.empty() ? missed : missed + ": " + idle);
   if (exercise.is_fix && !idle.empty()) return plainly("a fault of the exercise has to strike, but " + idle);
   if (const std::string missed = missed_number(exercise, scenario, run); !missed.empty()) {
-    const std::string cause = missing_grant(run);
-    return cause.empty() ? plainly(missed) : Objection{"", reason + ": " + cause, cause, scenario, false};
+    if (const std::optional<std::size_t> attempt = missing_grant(run))
+      return Objection{.reason = reason + ": nobody gets the lock",
+                       .missed = "nobody gets the lock",
+                       .shown_by = scenario,
+                       .has_circumstances = false,
+                       .fact = attempt};
+    // A broken rule of the lock says more than the number that it has spoilt.
+    return broken_obligation(exercise, contract, scenario, run).value_or(plainly(missed));
   }
   if (std::optional<Unfinished> found = unfinished_client(exercise, scenario, run, false))
     return Objection{"", reason, std::move(found->what), std::move(found->scenario)};
-  Objection objection = plainly(reason);
-  if (std::optional<analysis::NoProgress> blocked = analysis::find_no_progress(scenario);
-      blocked && blocked->what == reason)
-    objection.shown_by = std::move(blocked->scenario);
-  return objection;
+  if (std::optional<Objection> broken = broken_obligation(exercise, contract, scenario, run)) return broken;
+  if (std::optional<analysis::NoProgress> blocked =
+          exercise.is_fix ? analysis::find_no_progress(scenario) : std::nullopt)
+    return Objection{"", blocked->what, blocked->what, std::move(blocked->scenario), false};
+  return plainly(reason);
 }
 
 std::optional<Objection> objection_to_variant(const Exercise& exercise, const analysis::Contract& contract,
@@ -125,13 +121,13 @@ std::optional<Objection> objection_to_variant(const Exercise& exercise, const an
   constexpr std::uint64_t events_factor = 20;
   Duration length_needed{0};
   if (const Violation* found = forbidden_in(exercise, scenario, run, length_needed))
-    return objection_of(*found, scenario, run);
+    return objection_of(*found, scenario);
   for (Duration length = scenario.duration; length < length_needed;) {
     Scenario longer = scenario;
     length = longer.duration = std::chrono::ceil<std::chrono::seconds>(length_needed);
     const Run whole = lockstep::run(longer, {.events_max = events_factor * exercise.events_max});
     if (const Violation* found = forbidden_in(exercise, longer, whole, length_needed))
-      return objection_of(*found, longer, whole);
+      return objection_of(*found, longer);
   }
   if (std::optional<Objection> found = broken_obligation(exercise, contract, scenario, run)) return found;
   if (std::any_of(scenario.faults.begin(), scenario.faults.end(), explore::is_injected)) return std::nullopt;

@@ -10,12 +10,14 @@
 namespace lockstep::grading {
 
 struct Objection {
-  std::string rule;    ///< equal for runs that fail in the same way
+  std::string rule{};  ///< equal for runs that fail in the same way
   std::string reason;  ///< a phrase for the gradebook
   std::string missed;  ///< a phrase for a beginner, without the faults and timing
   std::optional<Scenario> shown_by{};
   bool has_circumstances = true;  ///< false: `missed` says all
   Grade::Result result = Grade::Result::fail;
+  std::optional<Check> check{};       ///< that `shown_by` violates; its cause then says what is missed
+  std::optional<std::size_t> fact{};  ///< of `shown_by`: the step of a Lua lock's call at this event is told as well
 };
 
 /// For the submission's own run: the whole goal, with its numbers. Errors: RunError.

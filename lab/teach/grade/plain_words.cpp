@@ -11,7 +11,6 @@
 #include <map>
 
 #include "lab/analysis/metrics.hpp"
-#include "lab/input/units.hpp"
 #include "lab/scenario/format/vocabulary.hpp"
 #include "lab/scenario/triggers.hpp"
 #include "lab/search/shrink/edits.hpp"
@@ -170,14 +169,6 @@ std::vector<std::string> timing_phrases(const Scenario& shown, const Scenario& u
   return phrases;
 }
 
-/// ", after the key ... has expired", if one beside the locks has.
-std::string after_counter_expired(const Violation& violation, const Run& run) {
-  for (const Fact& fact : run.trace.facts().first(violation.fact))
-    if (fact.kind == FactKind::key_expired && !run.history.is_lock(fact.resource))
-      return fmt::format(", after the key {} has expired", quoted(run.trace, fact.resource));
-  return "";
-}
-
 std::vector<std::string> parts_of(std::string_view pointer) {
   std::vector<std::string> parts;
   for (std::size_t begin = 1, end = 0; begin <= pointer.size(); begin = end + 1) {
@@ -233,60 +224,8 @@ std::string about(Duration length) {
 }
 
 std::string sentence_of(std::string phrase) {
-  constexpr const char* digits = "0123456789";
-  for (std::size_t dot = phrase.find('.'); dot != std::string::npos; dot = phrase.find('.', dot + 1)) {
-    const std::size_t end = std::min(phrase.find_first_not_of(digits, dot + 1), phrase.size());
-    const std::size_t begin = dot == 0 ? 0 : phrase.find_last_not_of(digits, dot - 1) + 1;
-    if (begin == dot || dot - begin > 9 || end - dot < 3 || phrase.compare(end, 2, " s") != 0) continue;
-    const std::optional<Duration> time = parse_duration(phrase.substr(begin, end - begin) + 's').value;
-    if (!time) continue;
-    phrase.replace(begin, end + 2 - begin, about(*time));
-    dot = phrase.find(' ', begin);
-  }
   if (!phrase.empty()) phrase.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(phrase.front())));
   return phrase.empty() || phrase.ends_with('.') ? phrase : phrase + '.';
-}
-
-std::string plain_violation(const Violation& violation, const Run& run) {
-  const std::string all = names_of(run.trace, violation.clients);
-  const auto name = [&](std::size_t i) {
-    return i < violation.clients.size() ? run.trace.name_of(violation.clients[i]) : "another client";
-  };
-  switch (violation.check) {
-    case Check::lease_overlap:
-      return fmt::format("the leases of {} are valid at the same time", all);
-    case Check::mutual_exclusion:
-      return fmt::format("both {} and {} are in the critical section at once", name(0), name(1));
-    case Check::stale_write:
-      return fmt::format("the store accepts a write from {} after {} has taken over the lock", name(0), name(1));
-    case Check::lost_update:
-      return "an update is lost";
-    case Check::oversold:
-      return "a counter in the store, such as the stock, goes below zero";
-    case Check::foreign_release:
-      return fmt::format("the lock of {} is {} by {}", name(1),
-                         run.trace.facts()[violation.fact].kind == FactKind::key_deleted ? "deleted" : "renewed",
-                         name(0));
-    case Check::token_order:
-      return fmt::format("the fencing token of {} is not higher than the earlier one of {}{}", name(0), name(1),
-                         after_counter_expired(violation, run));
-    case Check::stuck_lock:
-      return fmt::format("nobody holds the lock, yet {} cannot get it for more than {}", all,
-                         about(run.bounds.stuck_lock));
-    case Check::starvation:
-      return fmt::format("the lock keeps {} waiting for more than {}", name(0), about(run.bounds.starvation));
-    case Check::deadlock:
-      return fmt::format("there is a deadlock, in which {} {}", all,
-                         violation.clients.size() > 1 ? "wait for each other" : "waits for a lock that it holds");
-    case Check::ran_twice:
-      return "a job runs twice";
-    case Check::never_ran:
-      return "a job is never completed";
-    case Check::raft_safety:
-      return "the servers disagree about their leader or their log";
-    default:
-      return fmt::format("the rule against \"{}\" is broken", title_of(violation.check));
-  }
 }
 
 std::string plain_fault(const Scenario& scenario, std::size_t index, const Run& run) {
@@ -311,7 +250,7 @@ std::string circumstances_of(const Scenario& shown, const Run& run, const Scenar
   std::string text = phrases.empty() ? "" : " if " + phrases.front();
   for (std::size_t i = 1; i < phrases.size(); ++i)
     text += (phrases[i - 1].find(',') == std::string::npos && phrases.size() == 2 ? " and " : ", and ") + phrases[i];
-  return is_calm ? text + ", even without any fault" : text;
+  return is_calm ? text + (text.empty() ? "" : ",") + " even without any fault" : text;
 }
 
 std::string plain_metric(std::string_view metric) {

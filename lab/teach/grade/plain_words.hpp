@@ -1,4 +1,4 @@
-// Words for a beginner: rounded times, and no name of a check, JSON pointer or flag.
+// Faults, settings and metrics in words for a beginner: rounded times, and no name of a check, JSON pointer or flag.
 #pragma once
 
 #include <string>
@@ -11,11 +11,8 @@ namespace lockstep::grading {
 /// "10.5 s", "200 ms", "3 min".
 std::string about(Duration length);
 
-/// A phrase as a sentence: with a capital, a full stop and rounded times.
+/// A phrase as a sentence: with a capital and a full stop.
 std::string sentence_of(std::string phrase);
-
-/// What a violation is, in the present tense: "an update is lost".
-std::string plain_violation(const Violation& violation, const Run& run);
 
 /// What the fault at this index does in the run: "alice pauses for 10.5 s right after reading".
 std::string plain_fault(const Scenario& scenario, std::size_t index, const Run& run);
@@ -24,7 +21,7 @@ std::string plain_fault(const Scenario& scenario, std::size_t index, const Run& 
 std::string fault_noun(const FaultSpec& fault);
 
 /// The faults that fired, and the timing if it differs from that of `usual`: " if alice pauses ... and bob starts at
-/// 2 s", ", even without any fault".
+/// 2 s", " even without any fault".
 std::string circumstances_of(const Scenario& shown, const Run& run, const Scenario& usual);
 
 /// "the final value of counter"

@@ -87,6 +87,8 @@ ClientCode code_of(const picture::Recording& recording, ProcessId client, TrueTi
   for (const exports::Condition& one : recording.story.conditions)
     if (one.process == client && one.kind == exports::Condition::Trouble::crashed && one.span.begin <= at)
       crashed = std::max(crashed, one.fact);
+  for (const Acquisition& one : recording.run.history.acquisitions())  // a cancellation ends a call too
+    if (one.client == client && one.cancelled.at <= at) crashed = std::max(crashed, one.cancelled.fact);
   for (const ClientSpec& spec : recording.scenario.clients) {
     if (spec.name != recording.trace().name_of(client)) continue;
     list_steps(spec.does, "", code.steps.lines);

@@ -1,52 +1,62 @@
 #include "lab/teach/schedule/events.hpp"
 
-#include <algorithm>
+#include <fmt/format.h>
 
-#include "lab/analysis/index/wording.hpp"
-#include "lab/report/stage/effect.hpp"
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "lab/analysis/account/vocabulary.hpp"
 #include "lab/teach/schedule/flights.hpp"
-#include "sim/kernel/phrases.hpp"
+#include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
 
 namespace lockstep::schedule {
 namespace {
 
-bool is_worth_a_stop(const Fact& fact) {
-  using enum FactKind;
-  if (fact.kind == role_changed || fact.kind == elected) return fact.at > TrueTime();
-  if (fact.kind == link_cut || fact.kind == link_healed) return fact.value == 0;
-  for (const FactKind kind : {stopped, suspended, resumed, crashed, restarted, acquire_started, granted, refused,
-                              extension_failed, lease_abandoned, release_started, entered_without_lock, key_evicted})
-    if (fact.kind == kind) return true;
-  return words_of(fact.kind).is_turn;
+using account::Answer;
+using account::Entry;
+using account::EntryKind;
+
+bool is_worth_a_stop(const account::Account& run, const Entry& entry) {
+  using enum EntryKind;
+  if (entry.is_request())
+    return entry.answer != Answer::unanswered && entry.answer != Answer::waits && is_shown(run.request_of(entry));
+  if (entry.kind == server_event) return words_of(run.fact_of(entry).kind).is_turn;
+  // A stall and a dropped packet are how a message is held or lost by hand, and its own sentences tell that.
+  if (entry.cut != nullptr) return !entry.cut->is_held;
+  // Whether a copy is late may still change.
+  for (const EntryKind kind :
+       {link_change, link_change_end, late_copy, renewal, job_due, job_end, vote, clock_rate, clock_offset})
+    if (entry.kind == kind) return false;
+  return true;
 }
 
-bool is_down_at(const exports::Story& story, ProcessId server, TrueTime at) {
-  return std::any_of(story.conditions.begin(), story.conditions.end(), [&](const exports::Condition& one) {
-    return one.process == server && one.kind == exports::Condition::Trouble::crashed && one.span.begin <= at &&
-           (one.lasts || at < one.span.end);
-  });
+/// It is more than the fate of a request.
+bool is_change(const Entry& entry) {
+  return !entry.is_request() && !entry.is_copy() && entry.kind != EntryKind::decision &&
+         entry.kind != EntryKind::result;
+}
+
+/// Whether it is the expiry of a key, or the timeout of a request, that is there at `now`.
+bool is_due(const account::Account& run, const Entry& entry, TrueTime now) {
+  if (entry.is_request())
+    return (entry.answer == Answer::timed_out || entry.answer == Answer::undelivered) &&
+           entry.exchange->life.begin <= now;
+  return entry.has(account::KeyChange::Kind::expired) &&
+         std::any_of(run.story.keys.begin(), run.story.keys.end(), [&](const exports::KeyLease& key) {
+           return key.node == entry.server && key.resource == entry.lock && key.life.begin <= now &&
+                  now < key.life.end && key.acquisition == entry.acquisition;
+         });
 }
 
 /// A name of several ordinary words would be read as part of the sentence.
-std::string label_in_sentence(const stage::Scope& scope, const exports::Trip& trip) {
-  const std::string label = label_of(scope, trip);
+std::string label_in_sentence(const account::Account& run, const exports::Trip& trip) {
+  const std::string label = label_of(run, trip);
   return !trip.is_reply && label.find(' ') != std::string::npos &&
                  std::any_of(label.begin(), label.end(), [](char c) { return c >= 'a'; })
              ? '"' + label + '"'
              : label;
-}
-
-/// Whether a reply's label is what the server sends: a number, or the OK of Redis's SET. Other labels paraphrase it.
-bool is_label_literal(const stage::Scope& scope, const exports::Trip& request, const stage::Effect& effect) {
-  using enum stage::Effect::Kind;
-  if (effect.kind == draws || effect.kind == reads) return true;
-  if (effect.kind != changes || effect.value != 0 || effect.begins_with(stage::RecordChange::Kind::deletes))
-    return false;
-  if (!words_of(request.operation).has_payload) return name_of(request.operation).starts_with("SET ");
-  const Trace& trace = scope.recording.trace();
-  return request.value != 0 && trace.payload(request.value).is_command("SET") &&
-         !trace.payload(request.value).is_command("SET GET");
 }
 
 }  // namespace
@@ -58,17 +68,15 @@ TrueTime handled_at(const exports::Story& story, const exports::Trip& trip) {
   return replied - end_of(trip) < prompt_reply ? std::max(replied, end_of(trip)) : end_of(trip);
 }
 
-Events::Events(const stage::Scope& scope) : scope_(scope), story_(scope.recording.story) {
-  using enum Event::Kind;
-  const picture::Recording& recording = scope.recording;
+Events::Events(const picture::Recording& recording)
+    : recording_(recording), run_(recording.account), story_(recording.story) {
   add_messages();
-  add_deadlines();
-  for (std::size_t i = 0; i < recording.fact_count(); ++i)
-    if (is_worth_a_stop(recording.fact(i)))
-      events_.push_back({recording.fact(i).at, fact, i, recording.fact(i).kind == FactKind::resumed ? 0 : i});
-  for (std::size_t i = 0; i < story_.clock_steps.size(); ++i) events_.push_back({story_.clock_steps[i].at, clock, i});
-  for (std::size_t i = 0; i < recording.run.violations.size(); ++i)
-    events_.push_back({stage::onset_of(recording, recording.run.violations[i]).at, violation, i, SIZE_MAX});
+  for (const Entry& entry : run_.entries())
+    if (is_worth_a_stop(run_, entry))
+      events_.push_back({entry.at, Event::Kind::entry, nullptr, &entry,
+                         entry.violation != nullptr        ? SIZE_MAX
+                         : entry.kind == EntryKind::resume ? 0
+                                                           : entry.fact});
   std::erase_if(events_, [this](const Event& event) { return event.at > story_.end; });
   std::stable_sort(events_.begin(), events_.end(),
                    [](const Event& a, const Event& b) { return std::pair(a.at, a.order) < std::pair(b.at, b.order); });
@@ -76,35 +84,22 @@ Events::Events(const stage::Scope& scope) : scope_(scope), story_(scope.recordin
 
 void Events::add_messages() {
   using enum Event::Kind;
-  for (std::size_t i = 0; i < story_.trips.size(); ++i) {
-    const exports::Trip& trip = story_.trips[i];
+  for (const exports::Trip& trip : story_.trips) {
     if (!is_shown(trip)) continue;
-    events_.push_back({trip.sent, sending, i, trip.sent_fact});
     const exports::Exchange* const exchange = exchange_of(story_, trip);
-    const bool is_told_by_reply = !trip.is_reply && exchange != nullptr && exchange->reply &&
-                                  story_.trips[*exchange->reply].sent == handled_at(story_, trip);
-    if (!trip.arrivals.empty() && !is_told_by_reply) events_.push_back({end_of(trip), arrival, i});
-    if (trip.arrivals.empty() && trip.lost) events_.push_back({*trip.lost, loss, i, SIZE_MAX});
+    const Entry* const answer = exchange == nullptr ? nullptr : run_.answer_to(*exchange);
+    // The entry of a request tells its arrival and the sending of its reply, if those come with it.
+    if (!trip.is_reply || answer == nullptr || answer->at != trip.sent)
+      events_.push_back({trip.sent, sending, &trip, nullptr, trip.sent_fact});
+    const bool is_told = !trip.is_reply && answer != nullptr && answer->at == handled_at(story_, trip);
+    if (!trip.arrivals.empty() && !is_told) events_.push_back({end_of(trip), arrival, &trip});
+    if (trip.arrivals.empty() && trip.lost) events_.push_back({*trip.lost, loss, &trip, nullptr, SIZE_MAX});
     if (trip.losses.empty()) continue;
-    events_.push_back({trip.losses.front(), loss, i, SIZE_MAX});
+    events_.push_back({trip.losses.front(), loss, &trip, nullptr, SIZE_MAX});
     // Of a partition's many transmissions, only the one that gets through.
-    if (const auto again = next_transmission(scope_.recording, trip, story_.end); again && *again <= end_of(trip))
-      events_.push_back({*again, resending, i});
+    if (const auto again = next_transmission(recording_, trip, story_.end); again && *again <= end_of(trip))
+      events_.push_back({*again, resending, &trip});
   }
-}
-
-void Events::add_deadlines() {
-  using enum Event::Kind;
-  for (std::size_t i = 0; i < story_.exchanges.size(); ++i)
-    if (const exports::Exchange& one = story_.exchanges[i];
-        one.end == exports::Exchange::End::timed_out && is_shown(story_.trips[one.trip]))
-      events_.push_back({one.life.end, timeout, i, 1});
-  for (std::size_t i = 0; i < story_.keys.size(); ++i)
-    if (story_.keys[i].end == exports::KeyLease::End::expired &&
-        !is_down_at(story_, story_.keys[i].node, story_.keys[i].life.end))
-      events_.push_back({story_.keys[i].life.end, expiry, i, 1});
-  for (std::size_t i = 0; i < story_.holds.size(); ++i)
-    for (const TimeSpan& span : story_.holds[i].lapses) events_.push_back({span.begin, lapse, i, SIZE_MAX});
 }
 
 std::vector<Events::Event>::const_iterator Events::after(TrueTime at) const {
@@ -124,9 +119,8 @@ std::optional<TrueTime> Events::next_change(TrueTime at) const {
   if (!next(at)) return std::nullopt;
   return std::find_if(after(at), events_.end() - 1,
                       [this](const Event& event) {
-                        return event.kind == Event::Kind::sending
-                                   ? stage::is_access(story_.trips[event.index].operation)
-                                   : event.kind > Event::Kind::timeout;
+                        if (event.entry != nullptr) return is_change(*event.entry) || event.entry->is_access();
+                        return event.kind == Event::Kind::sending && run_.has_role(event.trip->to, Role::store);
                       })
       ->at;
 }
@@ -134,15 +128,13 @@ std::optional<TrueTime> Events::next_change(TrueTime at) const {
 std::optional<Sentence> Events::next_deadline(TrueTime at) const {
   std::vector<Event> due;
   for (auto event = after(at); event != events_.end() && (due.empty() || event->at == due[0].at); ++event)
-    if ((event->kind == Event::Kind::expiry && story_.keys[event->index].life.begin <= at) ||
-        (event->kind == Event::Kind::timeout && story_.exchanges[event->index].life.begin <= at))
-      due.push_back(*event);
+    if (event->entry != nullptr && is_due(run_, *event->entry, at)) due.push_back(*event);
   return due.empty() ? std::nullopt : std::optional(merged(due).front());
 }
 
 TrueTime Events::up_to(TrueTime from, TrueTime to) const {
   for (auto event = after(from); event != events_.end() && event->at < to; ++event)
-    if (event->kind == Event::Kind::violation) return event->at;
+    if (event->entry != nullptr && event->entry->violation != nullptr) return event->at;
   return to;
 }
 
@@ -154,104 +146,67 @@ std::vector<Sentence> Events::sentences(TrueTime at, std::size_t instants) const
   std::vector<Event> told(end - std::min(end - begin, events_max), end);
   // A request that has just arrived is no longer in flight, and its reply has not told of it yet.
   for (auto soon = end; soon != events_.end() && soon->at - at < prompt_reply && soon - end < events_max; ++soon) {
-    if (soon->kind != Event::Kind::sending || !story_.trips[soon->index].is_reply) continue;
-    if (const exports::Exchange* const exchange = exchange_of(story_, story_.trips[soon->index]);
-        exchange != nullptr && end_of(story_.trips[exchange->trip]) <= at &&
-        handled_at(story_, story_.trips[exchange->trip]) == soon->at)
-      told.push_back({at, Event::Kind::arrival, exchange->trip});
+    if (soon->entry == nullptr || !soon->entry->is_request()) continue;
+    if (const exports::Trip& request = run_.request_of(*soon->entry);
+        end_of(request) <= at && handled_at(story_, request) == soon->at)
+      told.push_back({at, Event::Kind::arrival, &request});
   }
   return merged(told);
 }
 
 std::vector<Sentence> Events::merged(const std::vector<Event>& events) const {
-  std::vector<std::pair<Event, Wording>> all;
+  std::vector<std::pair<const Event*, Sentence>> told;  // by their first events
+  std::map<TrueTime, account::Selection> entries;
+  std::map<const Entry*, const Event*> places;
+  std::map<std::tuple<TrueTime, Event::Kind, ProcessId, bool, std::string>, std::pair<const Event*, std::vector<Event>>>
+      messages;
   for (const Event& event : events) {
-    Wording wording = wording_of(event);
-    const auto alike = std::find_if(all.begin(), all.end(), [&](const auto& one) {
-      return one.first.at == event.at && one.second.before == wording.before && one.second.after == wording.after;
-    });
-    if (alike == all.end()) {
-      all.emplace_back(event, std::move(wording));
-    } else if (std::vector<std::string>& servers = alike->second.servers;
-               !wording.servers.empty() && std::count(servers.begin(), servers.end(), wording.servers[0]) == 0) {
-      servers.push_back(wording.servers[0]);
+    if (event.entry != nullptr) {
+      entries[event.at].push_back(event.entry);
+      places[event.entry] = &event;
+      continue;
     }
+    const exports::Trip& trip = *event.trip;
+    messages
+        .try_emplace({event.at, event.kind, trip.is_reply ? trip.to : trip.from, trip.is_reply, label_of(run_, trip)},
+                     &event, std::vector<Event>())
+        .first->second.second.push_back(event);
   }
-  std::vector<Sentence> told;
-  told.reserve(all.size());
-  for (const auto& [event, wording] : all)
-    told.push_back({event.at, wording.before + in_a_row(wording.servers) + wording.after + '.',
-                    event.kind == Event::Kind::violation});
-  return told;
+  for (auto& [at, of_instant] : entries) {
+    std::sort(of_instant.begin(), of_instant.end());
+    for (const account::Step& step : steps_of(run_, of_instant, false))
+      told.emplace_back(
+          places.at(&step.last()),
+          Sentence{at, clause_of(run_, step, account::Viewpoint::moment).sentence(), step.last().violation != nullptr});
+  }
+  for (const auto& [key, alike] : messages)
+    told.emplace_back(alike.first, Sentence{alike.first->at, sentence_of(alike.second)});
+  std::sort(told.begin(), told.end(), [](const auto& a, const auto& b) { return a.first < b.first; });
+  std::vector<Sentence> sentences;
+  sentences.reserve(told.size());
+  for (auto& [first, sentence] : told) sentences.push_back(std::move(sentence));
+  return sentences;
 }
 
-Events::Wording Events::wording_of(const Event& event) const {
-  switch (event.kind) {
-    case Event::Kind::timeout: {
-      const exports::Exchange& one = story_.exchanges[event.index];
-      return {fmt::format("{}'s {} to ", name(one.client), label_in_sentence(scope_, story_.trips[one.trip])),
-              {name(one.server)},
-              " times out"};
-    }
-    case Event::Kind::fact: {
-      const Fact& fact = scope_.recording.fact(event.index);
-      if (fact.kind != FactKind::link_cut && fact.kind != FactKind::link_healed)
-        return {name(fact.process) + ' ' + wording_of_fact(event.index)};
-      return {fact.kind == FactKind::link_cut ? "A partition begins" : "A partition ends"};
-    }
-    case Event::Kind::clock: {
-      const exports::ClockStep& step = story_.clock_steps[event.index];
-      return {fmt::format("{}'s clock jumps {} {}", name(step.process),
-                          exports::short_length(std::chrono::abs(step.by)), step.by > 0ns ? "forward" : "back")};
-    }
-    case Event::Kind::expiry: {
-      const exports::KeyLease& key = story_.keys[event.index];
-      const std::string record = scope_.record_of(scope_.owner_in(key.fact), key.resource);
-      return {"On ", {name(key.node)}, ", " + stage::say(scope_.words.expires, record).words};
-    }
-    case Event::Kind::lapse:
-      return {name(story_.holds[event.index].client) + "'s lease has expired in the critical section"};
-    case Event::Kind::violation: {
-      const Violation& violation = scope_.recording.run.violations[event.index];
-      return {fmt::format("Violation: {}", title_of(violation.check))};
-    }
-    default:
-      return wording_of_message(event);
-  }
-}
-
-Events::Wording Events::wording_of_message(const Event& event) const {
-  const exports::Trip& trip = story_.trips[event.index];
-  const exports::Exchange* const exchange = exchange_of(story_, trip);
-  const bool is_reply = trip.is_reply && exchange != nullptr;
-  const std::string label = label_in_sentence(scope_, trip), from = name(trip.from), to = name(trip.to);
-  if (event.kind == Event::Kind::sending && !is_reply) return {fmt::format("{} sends {} to ", from, label), {to}};
-  if (event.kind == Event::Kind::sending) {
-    const stage::Effect effect = known_effect_of(scope_, *exchange);
-    const std::string words = stage::effect_words(scope_, *exchange, effect);
-    if (effect.kind >= stage::Effect::Kind::reads) return {words};
-    return {
-        "On ", {from}, fmt::format(", {}'s {} {}", to, label_in_sentence(scope_, story_.trips[exchange->trip]), words)};
-  }
-  const char* const fate = event.kind == Event::Kind::arrival ? " arrives"
-                           : event.kind == Event::Kind::loss  ? " is lost"
-                                                              : " is sent again";
-  if (is_reply) {
-    const stage::Effect effect = known_effect_of(scope_, *exchange);
-    if (effect.kind == stage::Effect::Kind::answered) return {"The " + label + " from ", {from}, " to " + to + fate};
-    if (is_label_literal(scope_, story_.trips[exchange->trip], effect))
-      return {fmt::format("The reply \"{}\" from ", label), {from}, " to " + to + fate};
-    return {"The reply from ", {from}, fmt::format(" to {} ({}){}", to, label, fate)};
-  }
-  return {fmt::format("{}'s {} to ", from, label), {to}, fate};
-}
-
-std::string Events::wording_of_fact(std::size_t index) const {
-  const Fact& fact = scope_.recording.fact(index);
-  if (fact.kind == FactKind::stopped) return "is paused";
-  if (fact.kind != FactKind::granted) return scope_.recording.narrator.phrase(index);
-  return fmt::format("acquires {}{}", scope_.recording.trace().name_of(fact.resource),
-                     fact.extra != 0 ? fmt::format(" with token {}", fact.extra) : "");
+std::string Events::sentence_of(const std::vector<Event>& alike) const {
+  const exports::Trip& trip = *alike.front().trip;
+  std::vector<ProcessId> ends;
+  for (const Event& event : alike)
+    if (const ProcessId end = trip.is_reply ? event.trip->from : event.trip->to;
+        std::count(ends.begin(), ends.end(), end) == 0)
+      ends.push_back(end);
+  const std::string label = label_in_sentence(run_, trip), others = names_of(run_.trace, ends);
+  const std::string_view one = run_.trace.name_of(trip.is_reply ? trip.to : trip.from);
+  const Event::Kind kind = alike.front().kind;
+  if (kind == Event::Kind::sending && !trip.is_reply) return fmt::format("{} sends {} to {}.", one, label, others);
+  const std::string_view fate = kind == Event::Kind::sending   ? "is sent"
+                                : kind == Event::Kind::arrival ? "arrives"
+                                : kind == Event::Kind::loss    ? "is lost"
+                                                               : "is sent again";
+  if (!trip.is_reply) return fmt::format("{}'s {} to {} {}.", one, label, others, fate);
+  if (!words_of(trip.operation).has_payload || label == "reply")
+    return fmt::format("The reply from {} to {}{} {}.", others, one, label == "reply" ? "" : " (" + label + ')', fate);
+  return fmt::format("The reply {} from {} to {} {}.", label, others, one, fate);
 }
 
 }  // namespace lockstep::schedule

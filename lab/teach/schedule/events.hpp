@@ -6,7 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "lab/report/stage/draft.hpp"
+#include "lab/analysis/account/account.hpp"
+#include "lab/report/picture/recording.hpp"
 
 namespace lockstep::schedule {
 
@@ -23,8 +24,8 @@ TrueTime handled_at(const exports::Story& story, const exports::Trip& trip);
 
 class Events {
  public:
-  /// Needs: what the scope refers to outlives this.
-  explicit Events(const stage::Scope& scope);
+  /// Needs: the recording outlives this.
+  explicit Events(const picture::Recording& recording);
 
   /// Nothing: the run has no further event.
   std::optional<TrueTime> next(TrueTime at) const;
@@ -41,40 +42,22 @@ class Events {
 
  private:
   struct Event {
-    enum class Kind : std::uint8_t {
-      arrival,
-      sending,
-      loss,
-      resending,
-      timeout,
-      fact,
-      clock,
-      expiry,
-      lapse,
-      violation
-    };
+    enum class Kind : std::uint8_t { arrival, sending, loss, resending, entry };
     TrueTime at{};
     Kind kind{};
-    std::size_t index = 0;  // into the trips, exchanges, facts, clock steps, keys, holds or violations
+    const exports::Trip* trip = nullptr;
+    const account::Entry* entry = nullptr;
     std::size_t order = 0;  // within its instant
-  };
-  /// Around the names of the servers.
-  struct Wording {
-    std::string before;
-    std::vector<std::string> servers{};
-    std::string after{};
   };
 
   void add_messages();
-  void add_deadlines();
   std::vector<Event>::const_iterator after(TrueTime at) const;
-  Wording wording_of(const Event& event) const;
-  Wording wording_of_message(const Event& event) const;
-  std::string wording_of_fact(std::size_t index) const;
+  /// Needs: messages that meet the same fate between one process and several others.
+  std::string sentence_of(const std::vector<Event>& alike) const;
   std::vector<Sentence> merged(const std::vector<Event>& events) const;
-  std::string name(ProcessId process) const { return std::string(scope_.recording.trace().name_of(process)); }
 
-  stage::Scope scope_;
+  const picture::Recording& recording_;
+  const account::Account& run_;
   const exports::Story& story_;
   std::vector<Event> events_;
 };

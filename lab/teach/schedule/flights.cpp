@@ -1,11 +1,15 @@
 #include "lab/teach/schedule/flights.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
 #include <tuple>
 
+#include "lab/analysis/account/vocabulary.hpp"
 #include "sim/services/list/words.hpp"
+#include "sim/trace/store_operations.hpp"
 
 namespace lockstep::schedule {
 namespace {
@@ -106,30 +110,22 @@ std::vector<std::vector<Flight>> grouped(const exports::Story& story, const std:
   return groups;
 }
 
-stage::Effect known_effect_of(const stage::Scope& scope, const exports::Exchange& exchange) {
-  stage::Effect effect = stage::effect_of(scope, exchange);
-  if (effect.kind == stage::Effect::Kind::no_change &&
-      stage::name_of_request(scope, scope.recording.story.trips[exchange.trip]).words.empty())
-    effect.kind = stage::Effect::Kind::answered;
-  return effect;
-}
-
-std::string label_of(const stage::Scope& scope, const Trip& trip) {
-  const exports::Exchange* const exchange = exchange_of(scope.recording.story, trip);
-  std::string name(name_of(trip.operation));
-  if (exchange == nullptr) return trip.resource && name == "stream" ? "replication" : name;
+std::string label_of(const account::Account& run, const Trip& trip) {
+  const exports::Exchange* const exchange = exchange_of(run.story, trip);
+  if (exchange == nullptr)
+    return trip.resource && name_of(trip.operation) == "stream" ? "replication" : std::string(name_of(trip.operation));
   if (trip.is_reply) {
-    const stage::Effect effect = known_effect_of(scope, *exchange);
-    if (effect.kind != stage::Effect::Kind::answered) return stage::reply_label(scope, *exchange, effect);
-    return scope.log.service().watches.has(trip.operation) ? "notification" : "reply";
+    const account::Entry* const answer = run.answer_to(*exchange);
+    if (run.service.watches.has(trip.operation)) return "notification";
+    return answer == nullptr ||
+                   (answer->changes.empty() && !answer->has_no_result() && !has_plain_command(run, *answer))
+               ? "reply"
+               : reply_label_of(run, *answer);
   }
   if (trip.operation == store::op::write_fenced) return fmt::format("write {}, token {}", trip.value, trip.token);
   if (trip.operation == store::op::write) return fmt::format("write {}", trip.value);
-  if (!words_of(trip.operation).has_payload || trip.value == 0) return name;
-  if (const stage::RequestName known = stage::name_of_request(scope, trip); !known.verb.empty())
-    return known.is_script ? known.verb : known.words;
-  name = scope.recording.trace().payload(trip.value).text();
-  return name.substr(0, name.find(' '));
+  if (!words_of(trip.operation).has_payload || trip.value == 0) return std::string(name_of(trip.operation));
+  return command_of(run, {.kind = account::EntryKind::request, .exchange = exchange});
 }
 
 }  // namespace lockstep::schedule

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "lab/report/stage/effect.hpp"
+#include "lab/report/picture/recording.hpp"
 
 namespace lockstep::schedule {
 
@@ -39,10 +39,7 @@ std::vector<Flight> flights_at(const picture::Recording& recording, TrueTime at)
 /// Those of one request to several servers, or of its replies, stand together if they are in the same state.
 std::vector<std::vector<Flight>> grouped(const exports::Story& story, const std::vector<Flight>& flights);
 
-/// Of a request whose meaning is not known, no more is said than that it is answered.
-stage::Effect known_effect_of(const stage::Scope& scope, const exports::Exchange& exchange);
-
 /// "SET NX PX", "write 1", or of a reply "OK".
-std::string label_of(const stage::Scope& scope, const exports::Trip& trip);
+std::string label_of(const account::Account& run, const exports::Trip& trip);
 
 }  // namespace lockstep::schedule

@@ -20,6 +20,13 @@ void StateReader::read(const Fact& event) {
     on_detail(trace_.details()[details_++]);
 }
 
+void StateReader::pass_time(TrueTime now) {
+  const std::span<const Detail> all = trace_.details();
+  while (details_ < all.size() && all[details_].at <= now && events_ < trace_.facts().size() &&
+         all[details_].at < trace_.facts()[events_].at)
+    on_detail(all[details_++]);
+}
+
 void StateReader::match_request(const Fact& event) {
   const bool is_sent = event.kind == FactKind::message_sent;
   if ((!is_sent && event.kind != FactKind::command_executed) || !event.process || !event.peer) return;

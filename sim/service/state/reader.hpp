@@ -63,13 +63,13 @@ class StateReader {
 
   /// Each event of the trace, in order.
   void read(const Fact& event);
+  /// What changes without an event, between the last one that was read and `now`.
+  void pass_time(TrueTime now);
 
   /// After the events so far, at `now`.
   virtual void add_tables(TrueTime now, std::vector<StateTable>& tables) const = 0;
   /// What has happened in the service so far, in a sentence; empty: nothing of note.
   virtual std::string summary() const { return ""; }
-  /// What the service calls the record of a lock; empty: a key.
-  virtual std::string_view record_name() const { return ""; }
   /// Its bars in StateRow::locks tell who has the record, so a slide needs no other.
   virtual bool replaces_keys() const { return false; }
   /// The servers have chosen another leader, which is what a run without a violation is about.

@@ -26,10 +26,9 @@ constexpr FactWords facts[] = {
      .name = "lock_delayed",
      .phrase = "withholds the free lock {resource} for another {value:ms} (lock-delay)",
      .sentence = "{process} withholds \"{resource}\" for another {value:ms}, in case its last holder is still working "
-                 "(lock-delay).",
+                 "(lock-delay)",
      .is_turn = true,
      .hinders = Hindrance::requests,
-     .hindrance = "{process} refused every acquire during the lock-delay",
      .hinders_for_value = true},
 };
 
@@ -40,7 +39,6 @@ constexpr RecordWords records[] = {
      .deletes = "releases {0}",
      .renews = "keeps the session of {0} alive for {1}",
      .is_refused = "is refused because of {0}",
-     .hands_over = "{1} gets it",
      .expires = "{0} ends with its expired session",
      .holder_learns = "can no longer rely on its session",
      .was_deleted = "released"}};

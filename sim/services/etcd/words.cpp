@@ -33,7 +33,8 @@ constexpr RecordWords records[] = {
      .deletes = "releases {0}",
      .is_refused = "is refused because of {0}",
      .holder_learns = "cannot renew the Lease",
-     .was_deleted = "released"}};
+     .was_deleted = "released",
+     .made_by = {op::update_record}}};
 constexpr PurposeWords purposes[] = {{op::keep_alive, "renewal"}};
 
 }  // namespace

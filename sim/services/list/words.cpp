@@ -37,9 +37,9 @@ constexpr OperationWords application_operations[] = {
 };
 
 constexpr FactWords application_facts[] = {
-    {application::fact::remark,  "remark",  "{payload}", "{process} {payload}."},
-    {application::fact::fault,   "fault",   "{payload}", "{process} {payload}.", true, false, FactMark::cut_off, "{payload}"},
-    {application::fact::failure, "failure", "{payload}", "{process} {payload}.", true, false, FactMark::lost, "fails"},
+    {application::fact::remark,  "remark",  "{payload}", "{process} {payload}"},
+    {application::fact::fault,   "fault",   "{payload}", "{process} {payload}", true, false, FactMark::cut_off, "{payload}"},
+    {application::fact::failure, "failure", "{payload}", "{process} {payload}", true, false, FactMark::lost, "fails"},
 };
 // clang-format on
 
@@ -95,6 +95,16 @@ const ServiceWords* service_words_of(const Trace& trace) {
         if (row.operation == fact.operation) return service->words;
   }
   return nullptr;
+}
+
+const RecordWords& record_words_of(const Trace& trace) {
+  static constexpr RecordWords keys;
+  const ServiceWords* const service = service_words_of(trace);
+  if (service == nullptr || service->records.empty()) return keys;
+  for (const RecordWords& words : service->records.subspan(1))
+    for (const Fact& fact : trace.facts())
+      if (fact.kind == FactKind::message_sent && words.made_by.has(fact.operation)) return words;
+  return service->records.front();
 }
 
 ClockKind ttl_clock_of(const Trace& trace) {

@@ -25,6 +25,8 @@ bool is_routine(Operation operation);
 
 /// Of the service that the trace's clients ask; nullptr: they ask none.
 const ServiceWords* service_words_of(const Trace& trace);
+/// For the records that its clients ask for.
+const RecordWords& record_words_of(const Trace& trace);
 /// Its ServiceWords::ttl_clock.
 ClockKind ttl_clock_of(const Trace& trace);
 

@@ -37,8 +37,8 @@ std::string_view removed(const Fact& fact) {
   return "removes {extra} log entries from index {value} on: they conflict with the leader's";
 }
 std::string_view removed_sentence(const Fact& fact) {
-  if (fact.extra == 1) return "{process} removes its last log entry, which conflicts with the leader's.";
-  return "{process} removes its last {extra} log entries, which conflict with the leader's.";
+  if (fact.extra == 1) return "{process} removes its last log entry, which conflicts with the leader's";
+  return "{process} removes its last {extra} log entries, which conflict with the leader's";
 }
 
 std::string_view candidacy(const Fact& fact) {
@@ -46,8 +46,8 @@ std::string_view candidacy(const Fact& fact) {
                          : "was not elected, and starts another election for term {token:number}";
 }
 std::string_view candidacy_sentence(const Fact& fact) {
-  return fact.extra == 0 ? "{process} hears from no leader and starts an election."
-                         : "{process}'s election times out, and it starts another.";
+  return fact.extra == 0 ? "{process} hears from no leader and starts an election"
+                         : "{process}'s election times out, and it starts another";
 }
 
 constexpr FactWords facts[] = {
@@ -64,7 +64,7 @@ constexpr FactWords facts[] = {
     {.kind = fact::leadership_given_up,
      .name = "leadership_given_up",
      .phrase = "steps down as leader of term {value}: no quorum",
-     .sentence = "{process} cannot reach a majority and steps down.",
+     .sentence = "{process} cannot reach a majority and steps down",
      .mark = FactMark::cut_off,
      .label = "steps down"},
     {.kind = fact::election_started,

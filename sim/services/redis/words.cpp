@@ -126,9 +126,9 @@ std::string_view aborted(const Fact& fact) {
   return "aborts the failover of {peer}: the promotion timed out";
 }
 std::string_view aborted_sentence(const Fact& fact) {
-  if (fact.value == 1) return "{process} aborts the failover of {peer}: it was not elected.";
-  if (fact.value == 2) return "{process} aborts the failover of {peer}: there is no eligible replica.";
-  return "{process} aborts the failover of {peer}: the promotion timed out.";
+  if (fact.value == 1) return "{process} aborts the failover of {peer}: it was not elected";
+  if (fact.value == 2) return "{process} aborts the failover of {peer}: there is no eligible replica";
+  return "{process} aborts the failover of {peer}: the promotion timed out";
 }
 
 std::string_view reconfigured(const Fact& fact) {
@@ -140,8 +140,8 @@ std::string_view tilt(const Fact& fact) {
   return "leaves TILT mode";
 }
 std::string_view tilt_sentence(const Fact& fact) {
-  if (fact.outcome == Outcome::yes) return "{process} enters TILT mode: it distrusts its clock and stops acting.";
-  return "{process} leaves TILT mode.";
+  if (fact.outcome == Outcome::yes) return "{process} enters TILT mode: it distrusts its clock and stops acting";
+  return "{process} leaves TILT mode";
 }
 std::string_view tilt_label(const Fact& fact) {
   return fact.outcome == Outcome::yes ? "enters TILT" : "leaves TILT";
@@ -151,8 +151,8 @@ std::string_view cluster_state(const Fact& fact) {
   return fact.outcome == Outcome::yes ? "serves its slots" : "stops serving: CLUSTERDOWN";
 }
 std::string_view cluster_state_sentence(const Fact& fact) {
-  if (fact.outcome == Outcome::yes) return "{process} considers the cluster healthy again and serves requests.";
-  return "{process} considers the cluster down and rejects requests (CLUSTERDOWN).";
+  if (fact.outcome == Outcome::yes) return "{process} considers the cluster healthy again and serves requests";
+  return "{process} considers the cluster down and rejects requests (CLUSTERDOWN)";
 }
 
 std::string_view migrated(const Fact& fact) {
@@ -165,11 +165,11 @@ std::string_view migrated(const Fact& fact) {
 }
 std::string_view migrated_sentence(const Fact& fact) {
   const bool refused = fact.outcome == Outcome::no;
-  if (fact.extra == 0 && refused) return "{process} aborts the migration of slot {value} to {peer}: it is not possible now.";
-  if (fact.extra == 0) return "{process} aborts the migration of slot {value} to {peer}: no reply.";
-  if (refused) return "{process} keeps the keys of slot {value}: {peer} rejects them.";
-  if (fact.outcome == Outcome::yes) return "{process} has migrated keys to {peer}, but still owns slot {value}.";
-  return "{process} keeps the keys of slot {value}, and does not know whether {peer} has them too.";
+  if (fact.extra == 0 && refused) return "{process} aborts the migration of slot {value} to {peer}: it is not possible now";
+  if (fact.extra == 0) return "{process} aborts the migration of slot {value} to {peer}: no reply";
+  if (refused) return "{process} keeps the keys of slot {value}: {peer} rejects them";
+  if (fact.outcome == Outcome::yes) return "{process} has migrated keys to {peer}, but still owns slot {value}";
+  return "{process} keeps the keys of slot {value}, and does not know whether {peer} has them too";
 }
 
 constexpr FactWords fact_words[] = {
@@ -184,7 +184,7 @@ constexpr FactWords fact_words[] = {
     {.kind = fact::write_dropped,
      .name = "write_dropped",
      .phrase = "loses {resource} = {token}, which its master does not have",
-     .sentence = "{process} discards {key}: its master {peer} does not have it.",
+     .sentence = "{process} discards {key}: its master {peer} does not have it",
      .is_turn = true,
      .mark = FactMark::lost,
      .label = "drops {resource}",
@@ -192,15 +192,14 @@ constexpr FactWords fact_words[] = {
     {.kind = fact::memory_full,
      .name = "memory_full",
      .phrase = "rejects {operation} {resource}: out of memory ({value} of {extra} bytes)",
-     .sentence = "{process} rejects {peer}'s {operation}: out of memory.",
+     .sentence = "{process} rejects {peer}'s {operation}: out of memory",
      .is_turn = true,
      .is_once = true,
-     .hinders = Hindrance::requests,
-     .hindrance = "{process} was out of memory and rejected writes"},
+     .hinders = Hindrance::requests},
     {.kind = fact::failover_started,
      .name = "failover_started",
      .phrase = "requests votes to fail over {peer} in epoch {value}",
-     .sentence = "{process} starts a failover of {peer} and requests votes from the other sentinels."},
+     .sentence = "{process} starts a failover of {peer} and requests votes from the other sentinels"},
     {.kind = fact::failover_aborted,
      .name = "failover_aborted",
      .phrase = aborted,
@@ -208,7 +207,7 @@ constexpr FactWords fact_words[] = {
     {.kind = fact::replica_chosen,
      .name = "replica_chosen",
      .phrase = "selects replica {peer}, at offset {value}",
-     .sentence = "{process} chooses {peer} as the new master."},
+     .sentence = "{process} chooses {peer} as the new master"},
     {.kind = fact::replica_promoted,
      .name = "replica_promoted",
      .phrase = "sees that {peer} has been promoted",
@@ -228,8 +227,7 @@ constexpr FactWords fact_words[] = {
      .sentence = tilt_sentence,
      .mark = FactMark::distrustful,
      .label = tilt_label,
-     .hinders = Hindrance::replacement,
-     .hindrance = "started no failover while in TILT mode"},
+     .hinders = Hindrance::replacement},
     {.kind = fact::cluster_state,
      .name = "cluster_state",
      .phrase = cluster_state,
@@ -239,11 +237,9 @@ constexpr FactWords fact_words[] = {
      .name = "slot_opened",
      .phrase = "starts migrating slot {value} to {peer}; requests for missing keys get an ASK redirect",
      .sentence = "{process} starts migrating slot {value} to {peer}, and redirects requests for missing keys "
-                 "there (ASK).",
+                 "there (ASK)",
      .mark = FactMark::switched,
-     .hinders = Hindrance::redirection,
-     .hindrance = "the lock's slot was still migrating from {process} to {peer}, which was down; {process} redirected "
-                  "every client there"},
+     .hinders = Hindrance::redirection},
     {.kind = fact::keys_migrated,
      .name = "keys_migrated",
      .phrase = migrated,
@@ -252,7 +248,7 @@ constexpr FactWords fact_words[] = {
     {.kind = fact::slot_taken,
      .name = "slot_taken",
      .phrase = "takes over slot {value} from {peer}",
-     .sentence = "{process} now owns slot {value}.",
+     .sentence = "{process} now owns slot {value}",
      .is_turn = true,
      .mark = FactMark::switched},
 };
@@ -262,6 +258,7 @@ constexpr PurposeWords purposes[] = {{op::compare_and_delete, "release script"},
 }  // namespace
 
 constexpr ServiceWords words{.operations = operations, .facts = fact_words, .errors = errors, .node = "Redis", .monitor = "sentinel",
-                             .purposes = purposes};
+                             .purposes = purposes, .lookups = {op::get}, .counters = {op::incr},
+                             .confirmations = {op::wait, op::wait_aof}};
 
 }  // namespace lockstep::redis

@@ -54,12 +54,10 @@ std::string_view session_end(const Fact& fact) {
   return "ends {peer}'s session: idle timeout";
 }
 std::string_view session_end_sentence(const Fact& fact) {
-  if (fact.value == 0) return "{process} ends {peer}'s session: its connection was closed. Its locks are released.";
-  if (fact.value == 1) return "{process} ends {peer}'s session: the client is unreachable. Its locks are released.";
-  return "{process} ends {peer}'s session: idle timeout. Its locks are released.";
+  if (fact.value == 0) return "{process} ends {peer}'s session: its connection was closed; its locks are released";
+  if (fact.value == 1) return "{process} ends {peer}'s session: the client is unreachable; its locks are released";
+  return "{process} ends {peer}'s session: idle timeout; its locks are released";
 }
-
-bool is_idle_timeout(const Fact& fact) { return fact.value == 2; }
 
 constexpr FactWords facts[] = {
     {.kind = fact::session_ended,
@@ -68,12 +66,11 @@ constexpr FactWords facts[] = {
      .sentence = session_end_sentence,
      .is_turn = true,
      .mark = FactMark::cut_off,
-     .label = "ends {peer}'s session",
-     .ends_idle_session = is_idle_timeout},
+     .label = "ends {peer}'s session"},
     {.kind = fact::deadlock_found,
      .name = "deadlock_found",
      .phrase = "detects a deadlock and aborts {peer}'s transaction",
-     .sentence = "{process} detects a deadlock and aborts {peer}'s transaction.",
+     .sentence = "{process} detects a deadlock and aborts {peer}'s transaction",
      .is_turn = true,
      .mark = FactMark::lost,
      .label = "deadlock: aborts {peer}"},
@@ -92,9 +89,11 @@ constexpr RecordWords records[] = {
      .overwrites = "takes over {0}",
      .deletes = "releases {0}",
      .is_refused = "is refused because of {0}",
-     .hands_over = "{1} gets it",
+     .misses_session = "runs in another session than the one that has the lock, and releases nothing",
+     .shares_session = "runs in the session that has {0}, and so acquires it too",
      .holder_learns = "learns that it has lost the lock",
-     .was_deleted = "released"}};
+     .was_deleted = "released",
+     .made_by = {op::select_for_update, op::advisory_lock}}};
 
 }  // namespace
 

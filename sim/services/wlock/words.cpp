@@ -24,7 +24,6 @@ constexpr RecordWords records[] = {
      .overwrites = "takes over {0}",
      .deletes = "releases {0}",
      .is_refused = "is refused because of {0}",
-     .hands_over = "{1} gets it",
      .was_deleted = "released"}};
 
 }  // namespace

@@ -99,7 +99,8 @@ TEST_CASE("etcd's Unlock is not repeated if the connection breaks under it", "[s
   CHECK(failing_runs(json) == 20);
   const std::string cause = cause_in(patched(json, R"({"algorithm": {"node_timeout": "1s"}})"));
   CAPTURE(cause);
-  CHECK(cause.find("its release failed;") != std::string::npos);  // at once, and not by the timeout
+  CHECK(cause.find("alice's DeleteRange fails, since the connection is closed") !=
+        std::string::npos);  // at once, and not by the timeout
 }
 
 TEST_CASE("an Unlock that etcd loses in a power loss fails with the next keep-alive", "[sessions]") {
@@ -128,22 +129,22 @@ TEST_CASE("etcd's next keep-alive counts from when the first one's reply is read
   CHECK(failing_runs(json) == 20);
 }
 
-TEST_CASE("a cause names the node_timeout that it rests on", "[sessions]") {
+TEST_CASE("a cause names the failed or timed-out request that it rests on", "[sessions]") {
   const auto names = [](const Json& json, std::string_view words) {
     const std::string cause = cause_in(json);
     CAPTURE(cause);
     CHECK(cause.find(words) != std::string::npos);
   };
   names(with_fault(patched(etcd(), R"({"algorithm": {"node_timeout": "1s"}})"), down_before_unlock),
-        "its release failed (node_timeout is 1 s)");
+        "alice's DeleteRange fails, since the connection is closed (2 times until 4.002 s)");
   names(Json::parse(std::ifstream(LOCKSTEP_SOURCE_DIR "/scenarios/14-raft/etcd-late-unlock.json")),
-        "(node_timeout is 1 s)");
+        "alice's DeleteRange times out after 1 s");
   const Json redis = two_clients("redis", R"({"name": "setnx", "node_timeout": "2s"})");
   names(with_fault(redis, R"({"at": "0s", "stall": [["n1"], ["alice"]], "one_way": true, "for": "3s"})"),
-        "in time (node_timeout is 2 s)");
+        "times out after 2 s");
   names(with_fault(patched(redis, R"({"algorithm": {"node_timeout": "forever"}, "clients": {"bob": null}})"),
                    R"({"at": "0s", "power_loss": "n1", "for": "1s"})"),
-        "without a timeout (node_timeout is forever)");
+        "gets no reply");
 }
 
 }  // namespace

@@ -85,7 +85,7 @@ std::size_t told(const std::string& story, const std::string& words, Scale scale
   return count;
 }
 
-std::string reason_of_story(const std::string& name) { return recorded(name).reason; }
+std::string reason_of_story(const std::string& name) { return describe(recorded(name).cause); }
 
 std::string role_words(const Recording& recording, const std::string& process, TrueTime at) {
   for (const Lane& lane : recording.scene.lanes) {
@@ -166,7 +166,7 @@ TEST_CASE("a bar that is too short for its holder's name has it beside", "[pictu
 }
 
 TEST_CASE("a key that a node came back with has its name", "[picture][catalogue]") {
-  CHECK(told("snapshot-brings-back-a-released-lock", "alice's key") == 4);  // both bars, the lock's strip and a step
+  CHECK(told("snapshot-brings-back-a-released-lock", "alice's key") == 6);  // both bars, the lock's strip and three steps
 }
 
 TEST_CASE("many overlaps that share their pixels are counted", "[picture][catalogue]") {
@@ -207,7 +207,7 @@ TEST_CASE("a story in which two are inside tells how that came about", "[picture
     const Violation& told = recording->run.violations[*recording->headline];
     if (told.check != Check::mutual_exclusion) continue;
     CAPTURE(name, told.text);
-    CHECK_FALSE(recording->reason.empty());
+    CHECK_FALSE(recording->cause.reason.empty());
   }
 }
 
@@ -224,52 +224,35 @@ TEST_CASE("a picture rounds each time of a violation, and no name", "[picture][c
 }
 
 TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]") {
-  CHECK(reason_of_story("redlock-pause-after-check").find("alice was paused from") == 0);
-  CHECK(reason_of_story("redlock-clock-jump").find("C's clock jumped 10 s ahead") != std::string::npos);
-  CHECK(reason_of_story("failover-loses-the-lock").find("r1 became master at") != std::string::npos);
-  CHECK(reason_of_story("reshard-source-fails-over").find("A was down from 5.000 s on; ") == 0);
-  CHECK(reason_of_story("reshard-source-fails-over").find("alice's key had migrated to B at") != std::string::npos);
-  CHECK(reason_of_story("reshard-target-fails-over").find("B was down from 5.000 s on; the lock's slot was still migrating") ==
-        0);
-  CHECK(reason_of_story("evicted-lock").find("evicted alice's key") != std::string::npos);
-  CHECK(reason_of_story("setnx-crashed-holder").find("alice crashed at") == 0);
   const auto tells = [](const std::string& story, const std::string& words) {
     CAPTURE(story, reason_of_story(story));
     CHECK(reason_of_story(story).find(words) != std::string::npos);
   };
-  tells("redlock-clock-jump", "with its key on A, B and C; alice's key expired on ");
-  CHECK(reason_of_story("restart-before-detection").find("with its key on") == std::string::npos);
-  tells("getset-clock-skew", "bob, whose clock was 12 s ahead, overwrote alice's key");
-  tells("getset-late-del", "alice, whose own lease had expired, deleted bob's key");
-  tells("get-then-del", "alice, whose own lease had expired, deleted bob's key");
-  tells("flash-sale-blind-del", "shop-7-2, which had not acquired the lock, deleted shop-3-18's key");
-  tells("losers-prolong-the-lock", "attempts by bob reset the key's TTL");
-  tells("getset-late-loser", "carol's acquire took effect at 19.105015 s and was answered, but did not return the lock");
-  tells("overrun", "alice's lease expired at 10.000 s; bob acquired the lock at 10.12");
-  tells("redisson-cut-off", "alice was partitioned from 11.000 s to 51.000 s; alice acquired");
-  tells("redisson-cut-off", "got no result from redis in time; alice's lease expired");
-  tells("redisson-fair-clock", "bob waited for a notification from redis from 1.006015 s to 30.00");
-  tells("redisson-latch", "loader-1 last wrote the lock at 9.1");
-  tells("setnx-crashed-holder", "alice's key, which had no TTL, remained on redis from 0.001005 s until the end of the run");
-  tells("promoted-replica-clock-behind",
-        "alice's key remained on r1, whose clock was 20 s behind, from 0.001");
-  tells("redlock-orphan-votes-block", "alice's key remained on C, D and E from");
-  tells("redlock-orphan-vote",
-        "alice's request did not reach E until 0.510005 s, after alice had finished");
-  tells("redlock-orphan-vote", "C and D were down");
-  tells("redlock-partition-while-held", "its release failed (node_timeout is 50 ms); alice's key remained on A, C, D and 2 others");
-  tells("snapshot-brings-back-a-released-lock",
-        "redis restarted at 4.000 s and restored alice's key, which alice had released");
-  tells("sentinels-in-tilt", "s1 and s2 started no failover while in TILT mode");
-  tells("redlock-majority-crash", "C, D and E were down from 1.000 s to 11.000 s");
-  tells("etcd-late-unlock", "alice sent a release at 1.012010 s, but n2 did not delete its key until 11.903 s");
-  tells("node-redlock-expired-grant", "bob's lease had already expired when its acquire returned");
-  tells("node-redlock-tie", "alice and bob sent no request for the lock from 0.00");
-  tells("redlock-py-frozen-server", "B was paused from 5.000 s to 25.000 s; no attempt by worker-");
-  tells("spring-late-unlock", "alice sent a release at 1.0");
-  tells("redisson-redlock-late-expire", "alice renewed bob's keys at 7.0");
-  tells("redlock-net-taken-again", "alice was paused from 4.900 s to 12.900 s; its lease expired at 9.898 s");
-  CHECK(reason_of_story("packet-delay").find("in flight for 90 s") != std::string::npos);
+  tells("redlock-pause-after-check", "alice pauses in the critical section for 15 s");
+  tells("redlock-clock-jump", "C's clock jumps 10 s forward; (4) at 1.000 s, alice's key expires on C");
+  tells("failover-loses-the-lock", "s1 promotes r1 to master, but r1 lacks alice's key");
+  tells("reshard-source-fails-over", "at 5.000 s, A crashes");
+  tells("reshard-source-fails-over", "A has migrated keys to B");
+  tells("reshard-target-fails-over", "at 5.000 s, B crashes");
+  tells("reshard-target-fails-over", "on A, bob's SET NX PX fails with an error (ASK)");
+  tells("evicted-lock", "evicts alice's key");
+  tells("setnx-crashed-holder", "alice crashes");
+  tells("getset-clock-skew", "bob's clock is 12 s ahead");
+  tells("getset-clock-skew", "bob's GETSET overwrites alice's key");
+  tells("getset-late-del", "alice's DEL deletes bob's key");
+  tells("get-then-del", "alice's DEL deletes bob's key");
+  tells("flash-sale-blind-del", "shop-7-2's DEL deletes shop-3-18's key");
+  tells("losers-prolong-the-lock", "bob's PEXPIRE sets the TTL of alice's key");
+  tells("getset-late-loser", "carol's GETSET overwrites bob's key without a TTL; carol stops trying");
+  tells("overrun", "at 10.000 s, alice's lease expires");
+  tells("redisson-cut-off", "at 11.000 s, a network partition stops messages between redis and alice for 40 s");
+  tells("redisson-cut-off", "times out after 3 s, undelivered");
+  tells("redisson-fair-clock", "dave's clock is 660 s ahead");
+  tells("redisson-latch", "loader-1");
+  tells("setnx-crashed-holder", "alice's SETNX creates the key without a TTL");
+  tells("promoted-replica-clock-behind", "is 20 s behind");
+  tells("promoted-replica-clock-behind", "at 30.001 s, alice's key expires on r1");
+  tells("redlock-orphan-votes-block", "since alice's key exists");
 }
 
 TEST_CASE("a node's lane knows what the node takes itself for", "[picture][catalogue]") {

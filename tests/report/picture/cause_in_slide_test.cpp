@@ -35,36 +35,36 @@ bool has_match(const std::string& text, const char* pattern) { return std::regex
 
 TEST_CASE("slides: what the cause of each catalogue scenario names is in its slide") {
   const std::pair<const char*, const char*> words_and_labels[] = {
-      {"was paused|were paused", "paused"},
-      {"was suspended", "suspended"},
-      {"crashed|lost power|was down|were down", "down"},
-      {"clock (jumped|was|ran)", "clock"},
-      {"partitioned|cut off", "partition"},
-      {"stalled", "stall"},
-      {"promoted", "master|elected|leader"},
-      {"evicted", "evict"},
-      {"times as long", "slow|delay"},
+      {" pauses? ", "paused"},
+      {"(is|are) suspended", "suspended"},
+      {"crash(es)?[ ,;]|loses? power", "down|crashes|loses power"},
+      {"clock (jumps|is|runs)", "clock"},
+      {"network partition", "partition"},
+      {"stalls", "stall"},
+      {"promotes", "master|elected|leader"},
+      {"evicts", "evict"},
+      {"x delay", "slow|delay"},
   };
   std::size_t causes = 0, labelled = 0;
   for (const std::string& file : quick::sample(scenarios_below(slide_catalogue).files, 10)) {
     const RecordingPtr recording = slide_recording(file);
-    if (!recording->cause) continue;
+    if (recording->cause.steps.empty()) continue;
+    const std::string cause = describe(recording->cause);
     ++causes;
     const std::string labels = labels_of_slide(*recording);
-    INFO(stem_of(file) << ": " << recording->reason << "\n" << labels);
+    INFO(stem_of(file) << ": " << cause << "\n" << labels);
     for (const auto& [words, label] : words_and_labels) {
-      if (!has_match(recording->reason, words)) continue;
+      if (!has_match(cause, words)) continue;
       INFO(words);
       CHECK(has_match(labels, label));
       ++labelled;
     }
     const Excerpt excerpt(*recording, Occasion::slide);
-    for (const Evidence& evidence : recording->cause->evidence)
-      for (const ProcessId process : {evidence.who, evidence.whom})
-        if (process && recording->trace().role_of(process) == Role::client) {
-          INFO(recording->trace().name_of(process));
-          CHECK(excerpt.folding.is_hidden[recording->scene.lane_of[process.value]] == 0);
-        }
+    for (const ProcessId process : recording->cause.processes)
+      if (process && recording->trace().role_of(process) == Role::client) {
+        INFO(recording->trace().name_of(process));
+        CHECK(excerpt.folding.is_hidden[recording->scene.lane_of[process.value]] == 0);
+      }
     if (harm_of(recording->run.violations) == Harm::data && has_match(recording->conclusion, "stale|lost up|oversold"))
       CHECK(has_match(labels, "stale write|lost update|oversold"));
   }
@@ -95,6 +95,19 @@ TEST_CASE("slides: a deadlock names what each client waits for") {
   const std::string labels = labels_of_slide(*named_recording("for-update-deadlock"));
   CHECK(has_match(labels, "waits for savings"));
   CHECK(has_match(labels, "waits for checking"));
+}
+
+TEST_CASE("slides: a rejected attempt has its numbers, and a rejected write the one that it lost to") {
+  const std::string discarded = labels_of_slide(*named_recording("redlock-pause-before-check"));
+  CHECK(has_match(discarded, "5 of 5 votes, but 15 s have passed"));
+  CHECK_FALSE(has_match(discarded, "0 of 5"));
+  const std::string fenced = labels_of_slide(*named_recording("fencing"));
+  CHECK(has_match(fenced, "bob writes 1 with token 2"));
+  CHECK(has_match(fenced, "alice rejected: token 1 < 2"));
+}
+
+TEST_CASE("slides: the time in which a clock drifts is not compressed") {
+  CHECK(Excerpt(*named_recording("redlock-fast-node"), Occasion::slide).axis.breaks().empty());
 }
 
 TEST_CASE("slides: votes and wake-ups have arrows") {

@@ -43,7 +43,7 @@ std::string state_at(const std::string& scenario, Duration time) {
   ServiceState state(service_of(recording->scenario).name, recording->trace());
   for (const Fact& event : recording->trace().facts())
     if (event.at.ns() <= time.count()) state.read(event);
-  return state.summary(false) + "\n" + text_of(state.tables(TrueTime{} + time));
+  return state.summary() + "\n" + text_of(state.tables(TrueTime{} + time));
 }
 
 std::string slide_text(const std::string& scenario) {
@@ -109,8 +109,9 @@ TEST_CASE("a Kubernetes Lease and a Redisson lock show their fields") {
 TEST_CASE("a slide keeps what its scenario is about, and says what it omits") {
   check_has(slide_text("fencing"), {"token 1", "token 2", "token 1 < 2"});
   check_has(slide_text("redisson-freeze"), {"renewal 1"});
-  check_has(slide_text("election-pause"), {"Kubernetes Lease"});
-  check_has(slide_text("redlock-clock-jump"), {"C's clock jumped", "|A, B|C|D, E|"});
+  check_has(slide_text("election-pause"), {"manager-1's Lease", "The holder was paused"});
+  check_has(slide_text("redlock-clock-jump"),
+            {"A server's clock was wrong", "clock jumps 10 s forward", "|A, B|C|D, E|"});
   check_has(slide_text("raft-split-vote"), {"|n3|", "|n4|", "|n5|", "candidate: 2 votes", "clients omitted"});
   check_has(slide_text("zookeeper-herd"), {"woke 19", "3 of 20 clients"});
   check_has(slide_text("for-update-deadlock"), {"|deadlock|", "alice rolled back"});

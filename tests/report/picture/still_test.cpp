@@ -255,19 +255,19 @@ TEST_CASE("a raised fence and an extension have signs of their own", "[picture][
   const AcquisitionId mine(1);
   r.lock(0s, FactKind::acquire_started, alice, file, mine);
   r.lock(10ms, FactKind::granted, alice, file, mine, 5, 9'000'000'000, 2);
-  r.store(1s,
-          {.client = alice,
-           .server = disk,
-           .operation = store::op::raise_fence,
-           .resource = block,
-           .acquisition = mine,
-           .token = 2},
-          FactKind::store_written, 0, 1);
+  const samples::Recorder::Exchange fence{.client = alice,
+                                 .server = disk,
+                                 .operation = store::op::raise_fence,
+                                 .resource = block,
+                                 .acquisition = mine,
+                                 .token = 2};
+  r.ask(1s, fence);
+  r.store(1s, fence, FactKind::store_written, 0, 1);
   r.lock(3s, FactKind::extended, alice, file, mine, 0, 12'000'000'000);
   r.lock(6s, FactKind::extension_failed, alice, file, mine);
   r.lock(7s, FactKind::release_started, alice, file, mine, 5);
   const Still still = draw_still(recording_of(r.finish(8s)));
-  for (const char* words : {"fence 2", "fence raised", "lease renewed", "renewal failed"})
+  for (const char* words : {"presents token 2", "fence raised", "lease renewed", "renewal failed"})
     CHECK(says(still, words));
   CHECK_FALSE(says(still, "write accepted"));
 }

@@ -159,18 +159,16 @@ TEST_CASE("a story has the words of its service and of its question") {
   CHECK_THAT(story_of("for-update-deadlock"),
              ContainsSubstring("deadlock") && !ContainsSubstring(" lease") && !ContainsSubstring("deletes"));
   CHECK_THAT(story_of("raft-split-vote"), ContainsSubstring("plit vote"));
-  CHECK_THAT(story_of("election-late-answer"),
-             ContainsSubstring("alice gets the reply only 9 s later") &&
-                 ContainsSubstring("from 6.024 s to 15.001 s; alice's key was overwritten"));
+  CHECK_THAT(story_of("election-late-answer"), ContainsSubstring("alice gets the reply only 8.97 s later") &&
+                                                   ContainsSubstring("takes over alice's Lease"));
   CHECK_THAT(story_of("zookeeper-herd"), ContainsSubstring("520"));
   CHECK_THAT(story_of("consul-long-pause"), !ContainsSubstring("gets the reply only"));
   CHECK_THAT(story_of("redisson-lost-reply"), ContainsSubstring("(hold count 2)"));
   CHECK_THAT(story_of("failover-loses-the-lock"), ContainsSubstring("copy of alice's key never reaches r1 and r2"));
   const std::string queue = story_of("zookeeper-middle-leaves");
-  CHECK(queue.find("about to shut down") == queue.rfind("about to shut down"));
   std::size_t at = 0;
-  for (const char* const part : {"carol's lock request queues behind bob's znode.", "bob is about to shut down",
-                                 "bob's znode leaves", "carol a watch event", "carol enters", "is violated"}) {
+  for (const char* const part : {"carol's lock request queues behind bob's znode.", "bob's znode leaves",
+                                 "carol is woken by a watch event", "carol enters", "is violated"}) {
     CAPTURE(queue, part);
     at = queue.find(part, at);
     REQUIRE(at != std::string::npos);
@@ -195,9 +193,11 @@ TEST_CASE("a story says so wherever it skips a step") {
 }
 
 TEST_CASE("a master in CLUSTERDOWN is no split brain") {
-  const auto reason_of = [](const char* name) { return run_of(story_named(name, catalogue).value())->reason; };
-  CHECK_THAT(reason_of("cluster-partition"), ContainsSubstring("lock was on") && !ContainsSubstring("split brain"));
-  CHECK_THAT(reason_of("wait-guarded-partition"), ContainsSubstring("split brain"));
+  const auto reason_of = [](const char* name) { return describe(run_of(story_named(name, catalogue).value())->cause); };
+  CHECK_THAT(reason_of("cluster-partition"),
+             ContainsSubstring("a becomes master") && !ContainsSubstring("split brain"));
+  CHECK_THAT(reason_of("wait-guarded-partition"),
+             ContainsSubstring("never reaches r2 and r3") && ContainsSubstring("promotes r2"));
 }
 
 TEST_CASE("the scrubber shows no violation before it happens") {
@@ -299,12 +299,13 @@ TEST_CASE("a vote is split only between candidates that stand at once") {
 TEST_CASE("a release after a reconnect is no error, and on a lagging server no expiry") {
   CHECK_THAT(narration_of("zookeeper-leader-dies",
                           R"([{"at": "3s", "crash": "carol"}, {"at": "6s", "pause": "n3", "for": "12s"}])"),
-             ContainsSubstring("n3 catches up, and drops alice's znode") && !ContainsSubstring("but fails"));
+             ContainsSubstring("alice's unlock request deletes the znode") &&
+                 !ContainsSubstring("alice's znode is deleted with") && !ContainsSubstring("but fails"));
 }
 
 TEST_CASE("renewals that fail or come late are told") {
-  CHECK_THAT(narration_of("chubby-new-master"), ContainsSubstring("makes alice's lease valid again"));
-  CHECK_THAT(narration_of("sentinel-partition-both-sides"), ContainsSubstring("alice's renewal fails."));
+  CHECK_THAT(narration_of("chubby-new-master"), ContainsSubstring("alice counts the lease as renewed"));
+  CHECK_THAT(narration_of("sentinel-partition-both-sides"), ContainsSubstring("alice fails to renew the lock"));
 }
 
 TEST_CASE("a long run has steps around its failure, and counts the requests that it skips") {

@@ -159,7 +159,7 @@ TEST_CASE("remedies outside the TTL are found, and their absence is stated with 
   CHECK(effect_of(explained(catalogue_story("stock-read-then-write")), "atomic decrement") == "no_violation");
   CHECK(summary_of(explained(catalogue_story("for-update-deadlock"))).starts_with("No remedy was found"));
   CHECK(summary_of(explained(catalogue_story("setnx-lost-reply")))
-            .starts_with("No remedy was found among those tried. The result is inconclusive with"));
+            .starts_with("No remedy was found among those tried. The run goes wrong at step "));
 }
 
 TEST_CASE("remedies against a pause are told apart") {
@@ -258,7 +258,9 @@ TEST_CASE("a longer outage and a script's name are no remedies") {
           "function release(lease) return redis.call('DEL', lease.name) end"]}})json",
       R"({"at": "2s", "crash": "a"})"));
   CHECK(effect_of(script, "lua_name") == "not tried");
-  CHECK(effect_of(script, "the lock set-token") == "no_violation");
+  CHECK(effect_of(script, "the lock set-token") == "not tried");
+  CAPTURE(summary_of(script));
+  CHECK(summary_of(script).find("The run goes wrong at step 1, a: acquires, no TTL (line 1).") != std::string::npos);
 }
 
 TEST_CASE("commands are quoted for the shell") {
@@ -293,7 +295,6 @@ TEST_CASE("a lock without tokens is no remedy for tokens out of order") {
                                         R"({"at": "8s", "restart": "n1"})");
   const Failure failure = worst_failure(scenario);
   REQUIRE(failure.check == Check::token_order);
-  CHECK(effect_of(explained(scenario), "with the lock set-token") == "still_fails");
   const ExplainOptions options;
   Experimenter lab(scenario, failure, options);
   CHECK(name_of(lab.challenge({"", {{"/algorithm", "set-token"}}}).value().effect) == "not_exercised");

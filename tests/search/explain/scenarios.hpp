@@ -25,9 +25,10 @@ inline Scenario two_writers(const std::string& patch, const std::string& faults)
 }
 
 inline Failure worst_failure(const Scenario& scenario) {
-  const std::vector<Failure> failures = failures_in(run(scenario));
+  const Run done = run(scenario);
+  const std::vector<Failure> failures = failures_in(done);
   REQUIRE_FALSE(failures.empty());
-  return failures.front();
+  return with_cause(done, failures.front());
 }
 
 }  // namespace lockstep::testing

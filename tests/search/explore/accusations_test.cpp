@@ -8,9 +8,9 @@
 #include <set>
 
 #include "algorithms/registry.hpp"
+#include "lab/analysis/cause/tested_cause.hpp"
 #include "lab/analysis/contract/breach_cause.hpp"
 #include "lab/analysis/contract/judge.hpp"
-#include "lab/analysis/tested_cause/tested_cause.hpp"
 #include "lab/scenario/format/settings.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/search/explore/support.hpp"
@@ -153,7 +153,7 @@ TEST_CASE("the causes of a correct Lua lock's failures are true, and do not accu
         CAPTURE(name, failure.cause, objections, to_json(one.scenario).dump());
         CHECK(objections.empty());
         std::set<std::size_t> named;
-        for (const Evidence& told : tested_cause_of(one.scenario, done, done.violations[failure.violation]).evidence)
+        for (const CauseFault& told : failure.steps.faults)
           if (told.occurrence) named.insert(told.occurrence->fault);
         CHECK(oracle.missing_faults(named).empty());
         CHECK_FALSE(accusing.contains(failure.mechanism));
@@ -280,7 +280,7 @@ TEST_CASE("a shared lock whose key expires under its readers is told so", "[expl
   std::string text;
   for (const Finding& one : search_suite(scenario, with_menu("pause"), 200).findings)
     if (one.breach) text += one.breach->what;
-  CHECK_THAT(text, ContainsSubstring("n1 had found the key \"job\" expired"));
+  CHECK_THAT(text, ContainsSubstring("the key \"job\" had expired on n1"));
 }
 
 TEST_CASE("a lost wake-up is reported once, at the line that waits", "[explore][long]") {
@@ -433,7 +433,7 @@ TEST_CASE("a nested acquire that only counts has its outer hold's key and lease"
   CHECK(broken_obligation_text(emptied, run(emptied)).empty());
   const Summary summary = summarise_with_cause(calm, run(calm));
   CHECK(summary.violation_counts[static_cast<std::size_t>(Check::mutual_exclusion)] == 1);
-  CHECK_THAT(summary.cause, ContainsSubstring("alice's lease expired at 10.000 s"));
+  CHECK_THAT(summary.cause, ContainsSubstring("at 10.000 s, alice's lease expires"));
 }
 
 TEST_CASE("a client inherits the script under its own options", "[explore]") {

@@ -105,7 +105,7 @@ TEST_CASE("the same for the mutants of locks on each service", "[explore][mutati
 
 TEST_CASE("a mistake away from the failing request gets its cause and a line near it", "[explore][long]") {
   const auto [lock, obligation, words, line] = GENERATE(table<std::string, std::string, std::string, int>(
-      {{"watchdog-shared-flag", "renewal", "expired without any fault", 9},
+      {{"watchdog-shared-flag", "renewal", "expired, although the lock renews", 9},
        {"etcd-watch-from-now", "availability", "the lock was free", 34},
        {"redlock-votes-carry-over", "grant", "its key on", 20},
        {"zk-sorts-by-name", "grant", "not been the oldest", 13},
@@ -194,8 +194,10 @@ TEST_CASE("the cause of a breach's damage is that breach, whichever key it conce
   CHECK(breach.line == 9);
   CHECK_THAT(breach.what, ContainsSubstring("deleted"));
   CHECK(check_evidence(breach, done.trace) >= 2);
-  CHECK(summarise_with_cause(finding.scenario, done).cause.ends_with(breach.what));
-  CHECK(picture::record(finding.scenario)->reason.ends_with(breach.what));
+  const Summary summary = summarise_with_cause(finding.scenario, done);
+  CHECK(summary.cause_json["broken"] == breach.what);
+  CHECK_THAT(summary.cause, ContainsSubstring("at line 9 deletes"));
+  CHECK(describe(picture::record(finding.scenario)->cause) == summary.cause);
 }
 
 TEST_CASE("a trace calls a guessed key by its name on the server", "[explore]") {

@@ -3,8 +3,8 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <set>
 
+#include "lab/analysis/cause/tested_cause.hpp"
 #include "lab/analysis/contract/breach_cause.hpp"
-#include "lab/analysis/tested_cause/tested_cause.hpp"
 #include "tests/search/explore/support.hpp"
 
 namespace lockstep::explore {
@@ -27,14 +27,13 @@ Result search_with(const std::string& script, std::string_view menu) {
 
 TEST_CASE("a correct semaphore's failures are named after their faults", "[explore][long]") {
   const auto [menu, mechanism, words] = GENERATE(table<std::string, std::string, std::string>(
-      {{"crash", "lost_in_restart", "and lost data"}, {"step_clock", "server_clock", "n1's clock jumped"}}));
+      {{"crash", "lost_in_restart", "n1 restarts without"}, {"step_clock", "server_clock", "n1's clock jumps"}}));
   std::set<std::string_view> named;
   for (const Finding& one :
        search_with(text_of_lock("tests/search/explore/locks/correct-semaphore.lua"), menu).findings)
     if (one.failure.check == Check::mutual_exclusion) {
       named.insert(name_of(one.mechanism()));
-      CHECK_THAT(one.failure.cause,
-                 ContainsSubstring(words) && ContainsSubstring("were still in the critical section"));
+      CHECK_THAT(one.failure.cause, ContainsSubstring(words) && ContainsSubstring("is still in it"));
     }
   CHECK(named == std::set<std::string_view>{mechanism});
 }
@@ -98,7 +97,8 @@ TEST_CASE("the deletion of another's permit is stated, although a clock step exc
   const Run done = run(scenario);
   const Failure failure = with_tested_cause(scenario, done, failures_in(done).at(0));
   CHECK(name_of(failure.mechanism) == "foreign_delete");
-  CHECK_THAT(failure.cause, ContainsSubstring("clock jumped") && ContainsSubstring("a deleted b's key on n1 at 5.00"));
+  CHECK_THAT(failure.cause,
+             ContainsSubstring("clock jumps") && ContainsSubstring("at 5.002 s, a's DEL at line 9 deletes b's key"));
   CHECK_THAT(analysis::verdict_of(scenario, done).not_exercised_text(),
              ContainsSubstring("not checked for a semaphore"));
 }

@@ -97,7 +97,7 @@ TEST_CASE("a step has the messages and the state that its sentence speaks of") {
   CHECK_THAT(description_of(run.snapshots.at(run.moments[index])),
              ContainsSubstring("Alice: critical section, lease expired, two holders."));
   CHECK_THAT(description_of(run.snapshots.at(run.moments[index + 1])),
-             ContainsSubstring("Redis: Bob's key deleted by Alice. Alice: released"));
+             ContainsSubstring("Redis: Bob's key deleted by Alice. Alice: releasing, released Bob's lock"));
 }
 
 TEST_CASE("progress survives, also a lesson that has changed") {
@@ -127,7 +127,8 @@ TEST_CASE("progress as version 0.4 stores it is read") {
   CHECK(session.is_at_task());
   CHECK(session.choices() == Choices{4});
   CHECK(session.test() == Session::Test::running);
-  CHECK(session.progress().at("slide") == 5);
+  CHECK(session.progress().at("place") ==
+        Json::parse(R"({"after": {"event": "refusal", "subject": "Bob", "occurrence": 2}, "slides": 0})"));
 }
 
 TEST_CASE("a lesson's problems are reported together, with their places") {

@@ -110,7 +110,7 @@ TEST_CASE("a fix has to be honest", "[grade]") {
   // The opposite order deadlocks at another start time, even if bob sleeps past this one.
   CHECK_THAT(with_bob(R"({"sleep": "5s"}, {"acquire": "savings"}, {"work": "1s"}, )" + checking +
                       R"(, {"release": "savings"})"),
-             ContainsSubstring("There is a deadlock"));
+             ContainsSubstring("A deadlock"));
 
   CHECK(grade_changes(lesson("failover-loses-the-lock"), "/faults/1/after=1h").sentence ==
         "A fault of the exercise has to strike, but the crash of m never happens in this run.");

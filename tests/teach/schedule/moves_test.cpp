@@ -51,7 +51,7 @@ struct Played {
 
   const stage::Walkthrough run;
   const picture::Recording& recording = *run.recording;
-  const Events events{{recording, run.log, run.cast, stage::Telling::full}};
+  const Events events{recording};
 };
 
 struct MoveCounts {
@@ -208,9 +208,9 @@ TEST_CASE("the log quotes a reply only as the server sends it", "[schedule]") {
   };
   const std::string log = log_of("get-then-del.json");
   CAPTURE(log);
-  CHECK(log.find("The reply \"OK\" from Redis to Alice arrives.") != std::string::npos);
-  CHECK(log.find("The reply from Redis to Alice (its own key) arrives.") != std::string::npos);
-  CHECK(log_of("setnx-then-expire.json").find("reply \"OK") == std::string::npos);  // both commands answer 1
+  CHECK(log.find("The reply +OK from Redis to Alice arrives.") != std::string::npos);
+  CHECK(log.find("The reply (integer) 1 from Redis to Alice arrives.") != std::string::npos);
+  CHECK(log_of("setnx-then-expire.json").find("OK") == std::string::npos);  // both commands answer 1
 }
 
 TEST_CASE("a paused client has not read a reply that waits for it", "[schedule]") {

@@ -58,36 +58,28 @@ class Reader {
 
   std::vector<Statement> read_narration(const std::string& text, std::size_t fact) {
     std::smatch m;
-    if (reads(text, "@ (?:is still in the critical section|still believes it holds)", m))
+    if (reads(text, "@ is still in (?:it|the critical section)", m))
       out_.push_back({"narration of a holder", !of(m[1]).holds.empty()});
     if (reads(text, "^@ resumes", m))
       out_.push_back({"narration of a pause", trace_.facts()[fact].kind == FactKind::resumed});
-    if (reads(text, R"( acquires \S+ on (\d+ of \d+) nodes)", m))
-      out_.push_back({"narration of a quorum", m[1] == replies_before(fact, FactKind::granted)});
-    if (reads(text, R"(gets a reply from only (\d+ of \d+) nodes)", m))
-      out_.push_back({"narration of replies", m[1] == replies_before(fact, FactKind::released)});
-    if (reads(text, "but gets no reply", m))
-      out_.push_back({"narration of no reply", replies_before(fact, FactKind::released).starts_with("0 ")});
+    if (reads(text, R"( has (\d+ of \d+) votes and needs \d+, and enters)", m))
+      out_.push_back({"narration of a quorum", m[1] == votes_before(fact)});
     return out_;
   }
 
  private:
-  /// "3 of 5": the nodes whose reply to its last request the client has read when the call of that fact returns. For a
-  /// grant, only those that gave it the lock count.
-  std::string replies_before(std::size_t told, FactKind end) const {
-    const Fact& call = trace_.facts()[told];
-    const bool is_grant = end == FactKind::granted;
+  /// "3 of 5": the nodes whose reply has given the client the lock, of those that its last round has asked.
+  std::string votes_before(std::size_t grant) const {
+    const Fact& call = trace_.facts()[grant];
     std::map<ProcessId, MessageId> requests;
     std::int64_t round = 0;
     std::set<MessageId> sent, arrived, given_up;
-    for (const Fact& fact : trace_.facts().subspan(is_grant ? 0 : told)) {
-      if (fact.kind == end && fact.acquisition == call.acquisition) break;
-      if (fact.kind == FactKind::message_sent && fact.peer == call.process &&
-          (is_grant ? fact.outcome == Outcome::yes : fact.outcome != Outcome::unknown || fact.extra != 0))
+    for (const Fact& fact : trace_.facts().first(grant)) {
+      if (fact.kind == FactKind::message_sent && fact.peer == call.process && fact.outcome == Outcome::yes)
         sent.insert(fact.message);
       if (fact.process != call.process) continue;
       if (fact.kind == FactKind::message_sent && fact.acquisition == call.acquisition &&
-          trace_.role_of(fact.peer) == Role::node && (!is_grant || words_of(fact.operation).use == Use::locking)) {
+          trace_.role_of(fact.peer) == Role::node && words_of(fact.operation).use == Use::locking) {
         if (std::exchange(round, fact.extra) != fact.extra) requests.clear();
         requests[fact.peer] = fact.message;
       }
@@ -126,6 +118,11 @@ class Reader {
   /// On each of the servers that the clause names, or else on some server.
   void expect_record(const char* kind, const std::string& clause, ProcessId owner, const std::string& lock,
                      bool exists) {
+    // Of a lock's other keys, the truth has no record.
+    const auto asks_for_it = [&](const Fact& fact) {
+      return fact.kind == FactKind::acquire_started && trace_.name_of(fact.resource) == lock;
+    };
+    if (!lock.empty() && std::none_of(trace_.facts().begin(), trace_.facts().end(), asks_for_it)) return;
     std::smatch m;
     const bool is_named = reads(clause, R"((?:^| )[Oo]n &(?:, [\w.-]+'s| it |\.$))", m);
     std::string names = ' ' + m[1].str() + ' ';
@@ -149,7 +146,7 @@ class Reader {
 
   void read_request(const std::string& clause, ProcessId client) {
     std::smatch m;
-    if (reads(clause, "(?:since|because of|behind|finds) @'s %", m))
+    if (reads(clause, "(?:since|because of|behind|finds|while) @'s %", m))
       expect_record("sentence of a refusal", clause, id_of(m[1]), m[2], true);
     if (reads(clause, "queues behind @'s", m))
       out_.push_back({"sentence of a queue", is_next_in_queue(id_of(m[1]), client)});
@@ -163,8 +160,10 @@ class Reader {
 
   void read_clients(const std::string& text) {
     std::smatch m;
-    if (reads(text,
-              "@ (?:then )?(?:enters|is told.* still in|is still in|pauses in) the critical section(?! and leaves)", m))
+    if (reads(
+            text,
+            R"((?:^|[;,] |but |while )(?!and )@ (?:has \d+ of \d+ votes[^;]*, and )?(?:enters|is still in|pauses in) the critical section(?!(?: of \S+)? and leaves))",
+            m))
       out_.push_back({"sentence of a holder", !of(m[1]).holds.empty()});
     if (reads(text, "@ and @ are in the critical section at once", m))
       out_.push_back({"sentence of holders", !of(m[1]).holds.empty() && !of(m[2]).holds.empty()});

@@ -132,8 +132,10 @@ class Probe final : public Recorder::Watcher {
   }
 
   static void look_at(const Store& store, const Server&, TrueProcess& out) {
-    for (std::uint32_t id = 1; id < store.registers_.size(); ++id)
+    for (std::uint32_t id = 1; id < store.registers_.size(); ++id) {
       out.registers[Resource(id)] = store.registers_[id].value;
+      out.fences[Resource(id)] = store.registers_[id].fence;
+    }
   }
 
   void look_at(RedisNode& node, const Server& server, TrueProcess& out) {
@@ -219,8 +221,10 @@ class Probe final : public Recorder::Watcher {
       const auto add = [&](const zookeeper::DataTree::Node& node) {
         if (node.owner != zookeeper::no_session) znodes[node.czxid] = member.state_.sessions.at(node.owner).client;
       };
-      for (const char* const folder : {"", "/leases"})
-        if (const auto* const parent = tree.find("/lock-" + std::to_string(lock.value) + folder)) {
+      const std::string built_in = "/lock-" + std::to_string(lock.value);
+      for (const std::string& path :
+           {built_in, built_in + "/leases", '/' + std::string(recording_.trace().name_of(lock))})
+        if (const auto* const parent = tree.find(path)) {
           add(*parent);
           for (const auto child : parent->children) add(tree.at(child));
         }

@@ -30,6 +30,7 @@ struct TrueProcess {
   std::vector<TrueRecord> records;
   std::vector<TrueHold> holds;
   std::map<Resource, std::int64_t> registers;
+  std::map<Resource, std::uint64_t> fences;
   std::string role;  ///< empty: it is in no group
   std::optional<std::int64_t> term;
   std::size_t votes = 0;

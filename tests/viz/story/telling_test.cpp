@@ -7,7 +7,6 @@
 #include "lab/report/telling/narration.hpp"
 #include "viz/story/pattern.hpp"
 #include "viz/story/questions.hpp"
-#include "viz/story/walk.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::viz {
@@ -29,12 +28,11 @@ TEST_CASE("the pause story is told with its numbers, in order, and each sentence
   const Narration narration = narrate(run.told());
   const std::string text = all_text(narration);
   INFO(text);
-  CHECK(contains(text, " tries to acquire "));
-  CHECK(contains(text, "acquires \""));
-  CHECK(contains(text, "pauses for "));
-  CHECK(contains(text, "'s lease expires on its own clock "));
-  CHECK(contains(text, "Mutual exclusion: "));
-  CHECK(contains(text, "resumes, unaware of the pause. "));
+  CHECK(contains(text, "creates the key with a TTL of 60 s; alice enters the critical section"));
+  CHECK(contains(text, "pauses in the critical section for 79 s"));
+  CHECK(contains(text, "'s lease expires, but "));
+  CHECK(contains(text, "mutual exclusion is violated"));
+  CHECK(contains(text, "resumes, unaware of the pause."));
   REQUIRE(narration.sentences.size() > 5);
   for (std::size_t i = 1; i < narration.sentences.size(); ++i) {
     CHECK(narration.sentences[i - 1].at <= narration.sentences[i].at);
@@ -45,27 +43,27 @@ TEST_CASE("the pause story is told with its numbers, in order, and each sentence
 
 TEST_CASE("a fence that saves the day, a clock that jumps and a crash are told") {
   CHECK(contains(all_text(narrate(ToldRun("gc-pause-fenced").told())), "rejects "));
-  CHECK(contains(all_text(narrate(ToldRun("redlock-clock-jump").told())), " jumps forward by "));
+  CHECK(contains(all_text(narrate(ToldRun("redlock-clock-jump").told())), "C's clock jumps 10 s forward.\nalice's key expires on C."));
   const std::string restart = all_text(narrate(ToldRun("redlock-restart-without-persistence").told()));
-  CHECK(contains(restart, "restarts with all its state lost"));
-  CHECK(contains(restart, " of 5 nodes"));
+  CHECK(contains(restart, "restarts with empty memory"));
+  CHECK(contains(restart, " of 5 votes"));
   CHECK(contains(restart, " crashes"));
 }
 
 TEST_CASE("a program that is ended in order does not crash") {
   const std::string text = all_text(narrate(ToldRun("zookeeper-middle-leaves").told()));
-  CHECK(contains(text, "bob shuts down gracefully and does not restart."));
+  CHECK(contains(text, "bob shuts down."));
   CHECK(!contains(text, "crashes"));
 }
 
 TEST_CASE("a key that no client deleted is gone with its session") {
   CHECK(contains(all_text(narrate(ToldRun("for-update-restart").told())),
-                 "db drops alice's key \"file\" while alice is still in the critical section."));
+                 "alice's lock is lost on db"));
 }
 
 TEST_CASE("a release by who never got the lock is told, and whether it did anything") {
   CHECK(contains(all_text(narrate(ToldRun("redisson-other-thread").told())),
-                 "other-thread releases \"file\" without holding it, to no effect."));
+                 "finds first-thread's key and changes nothing"));
 }
 
 TEST_CASE("a client that ignores a failed acquire is the cause, whether it enters first or second") {
@@ -79,8 +77,8 @@ TEST_CASE("a client that ignores a failed acquire is the cause, whether it enter
   const ToldRun run(*read.scenario);
   REQUIRE(run.one.violations.size() == 2);
   for (const Violation& violation : run.one.violations)
-    CHECK(contains(describe(run.one.trace, cause_of(run.one.trace, run.story, violation)), "b failed to acquire \"job\" at "));
-  CHECK(contains(all_text(narrate(run.told())), "b enters the critical section without holding \"job\"."));
+    CHECK(contains(describe(cause_of(run.account, violation)), "enters the critical section without the lock"));
+  CHECK(contains(all_text(narrate(run.told())), "enters the critical section without the lock."));
 }
 
 TEST_CASE("every story of the catalogue can be told") {
@@ -92,8 +90,8 @@ TEST_CASE("every story of the catalogue can be told") {
 
 TEST_CASE("readers share a lock, and nobody wonders at it") {
   const std::string readers = all_text(narrate(ToldRun("redisson-dead-reader").told()));
-  CHECK(contains(readers, "; it shares \"prices\" with reader-1."));
-  CHECK_FALSE(contains(readers, "still believe"));
+  CHECK(contains(readers, "reader-2 enters the critical section as a reader"));
+  CHECK_FALSE(contains(readers, "is still in it"));
 }
 
 TEST_CASE("every story of a crowd stays readable: the narration is bounded") {
@@ -139,22 +137,6 @@ TEST_CASE("the quiz counts") {
     quiz.answer(i, (quiz.questions()[i].answer + 1) % quiz.questions()[i].options.size());
   CHECK(quiz.right() == 1);
   CHECK(quiz.answered() == quiz.questions().size());
-}
-
-TEST_CASE("why: from the grant over the pause to the violation") {
-  const ToldRun run("gc-pause");
-  const Causality causality(run.one.trace);
-  const std::vector<Reason> reasons = explain_violation(run.told(), causality, run.one.violations.front());
-  REQUIRE(reasons.size() >= 3);
-  const auto kind = [&](const Reason& reason) { return run.one.trace.facts()[reason.fact].kind; };
-  CHECK(kind(reasons.front()) == FactKind::granted);
-  CHECK(reasons.back().fact == run.one.violations.front().fact);
-  bool paused = false;
-  for (std::size_t i = 0; i < reasons.size(); ++i) {
-    paused = paused || kind(reasons[i]) == FactKind::stopped;
-    if (i > 0) CHECK(reasons[i - 1].fact < reasons[i].fact);
-  }
-  CHECK(paused);
 }
 
 std::size_t count(const ToldRun& run, std::string_view words) {

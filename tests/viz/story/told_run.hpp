@@ -35,9 +35,9 @@ inline Scenario catalogue_scenario(const std::string& name) {
 struct ToldRun {
   explicit ToldRun(const std::string& name) : ToldRun(catalogue_scenario(name)) {}
   explicit ToldRun(const Scenario& the_scenario, const RunOptions& options = {})
-      : scenario(the_scenario), one(run(scenario, options)), story(one.trace, one.history), narrator(one.trace) {}
+      : scenario(the_scenario), one(run(scenario, options)), story(one.trace, one.history), account(one.trace, one.history, story, one.violations, one.bounds), narrator(one.trace) {}
 
-  picture::Told told() const { return {one.trace, story, narrator, one.violations}; }
+  picture::Told told() const { return {one.trace, story, account, narrator, one.violations}; }
   std::size_t first(FactKind kind, std::string_view who = "") const {
     for (std::size_t i = 0; i < one.trace.facts().size(); ++i) {
       const Fact& fact = one.trace.facts()[i];
@@ -49,6 +49,7 @@ struct ToldRun {
   Scenario scenario;
   Run one;
   exports::Story story;
+  account::Account account;
   exports::Narrator narrator;
 };
 

@@ -61,7 +61,7 @@ void retarget_faults(Json& scenario, const std::vector<ClientEntry>& before) {
   for (Json& fault : scenario["faults"]) {
     for (const FaultWord& word : fault_words()) {
       const auto target = fault.find(std::string(word.name));
-      if (target == fault.end() || word.target != FaultTarget::process ||
+      if (target == fault.end() || (word.target != FaultTarget::process && word.target != FaultTarget::client) ||
           !is_client(target->is_array() ? target->front() : *target))
         continue;
       *target = target->is_array() || fault.contains("rate") ? population : "holder";

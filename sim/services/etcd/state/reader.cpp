@@ -93,8 +93,6 @@ class LeaseObjectReader final : public StateReader {
                        length_text(lease.first_transition - TrueTime()));
   }
 
-  std::string_view record_name() const override { return leases_.empty() ? "" : "Lease"; }
-
  private:
   struct LeaseObject {
     ProcessId holder{}, last{}, first{}, second{};

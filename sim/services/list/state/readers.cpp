@@ -38,18 +38,12 @@ std::vector<StateTable> ServiceState::tables(TrueTime now) const {
   return all;
 }
 
-std::string ServiceState::summary(bool is_about_locks) const {
+std::string ServiceState::summary() const {
   for (const auto& reader : readers_)
-    if (!is_about_locks && reader->has_had_election()) return reader->summary();
+    if (reader->has_had_election()) return reader->summary();
   for (const auto& reader : readers_)
     if (std::string text = reader->summary(); !text.empty()) return text;
   return "";
-}
-
-std::string_view ServiceState::record_name() const {
-  for (const auto& reader : readers_)
-    if (!reader->record_name().empty()) return reader->record_name();
-  return "key";
 }
 
 bool ServiceState::replaces_keys() const {

@@ -15,13 +15,15 @@ class ServiceState {
   void read(const Fact& event) {
     for (const auto& reader : readers_) reader->read(event);
   }
+  void pass_time(TrueTime now) {
+    for (const auto& reader : readers_) reader->pass_time(now);
+  }
 
   // Each as that of StateReader.
   /// Those about an election come first.
   std::vector<StateTable> tables(TrueTime now) const;
-  /// Of the first reader that has one; an election comes before that unless `is_about_locks`.
-  std::string summary(bool is_about_locks) const;
-  std::string_view record_name() const;
+  /// Of the first reader that has one; an election comes before that.
+  std::string summary() const;
   bool replaces_keys() const;
   bool has_had_election() const;
 

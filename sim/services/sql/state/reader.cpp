@@ -38,7 +38,6 @@ class DatabaseReader final : public StateReader {
   }
 
   std::string summary() const override { return summary_; }
-  std::string_view record_name() const override { return uses_sessions_ ? "lock" : "row"; }
   bool replaces_keys() const override { return uses_sessions_; }
 
  private:

@@ -20,8 +20,6 @@ class ZooKeeperReader final : public QueueReader {
         has_semaphore_(std::any_of(of.facts().begin(), of.facts().end(),
                                    [](const Fact& event) { return event.operation == op::watch_count; })) {}
 
-  std::string_view record_name() const override { return "znode"; }
-
  private:
   /// Of the znode that is the whole lock; sequential ones have their numbers.
   static constexpr auto only_znode = static_cast<std::uint64_t>(-1);
