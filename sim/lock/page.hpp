@@ -1,5 +1,5 @@
 // The page of a lock's publication: its steps, numbered as in the source, and how one sees at which of them a client is.
-// The viewer shows it beside a run. A lock gives its page in its row of algorithms/registry.cpp.
+// The viewer shows it beside a run. A lock gives its page in its row of its folder's list.cpp.
 #pragma once
 
 #include <string_view>
