@@ -276,6 +276,12 @@ std::vector<Finding> Judging::findings_in(const Scenario& scenario, const Run& r
         analysis::first_breach(*contract, scenario, run, waived | only_blocking());
     return unsafe && first_fact_of(*unsafe) <= fact;
   });
+  // A breach that only blocks the lock does not account for an unsafe one.
+  if (only_blocking()[static_cast<std::size_t>(breach->obligation)] &&
+      analysis::first_breach(*contract, scenario, run, waived | only_blocking()))
+    if (std::vector<Finding> further = Judging{options, contract, waived | only_blocking()}.findings_in(scenario, run);
+        !further.empty() && further.front().breach && further.front().is_violation)
+      findings.insert(findings.begin(), std::move(further.front()));
   mistake.blame = Blame::confirmed;
   mistake.breach = std::move(breach);
   findings.insert(findings.begin(), std::move(mistake));

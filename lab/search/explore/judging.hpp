@@ -16,8 +16,8 @@ struct Judging {
   const analysis::Contract* contract = nullptr;  ///< nullptr: every failure counts as the lock's own
   analysis::ObligationSet waived{};
 
-  /// The first broken obligation with its damage, and the failures that came before it. `tally` gets the run's excuses
-  /// and its wait for a free lock.
+  /// The first broken obligation with its damage, and the failures that came before it. If that obligation only blocks
+  /// the lock, also the first unsafe one that does damage. `tally` gets the run's excuses and its wait for a free lock.
   std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, Result* tally = nullptr) const;
   /// The same finding in a run of this scenario.
   std::optional<Finding> reproduce(const Finding& finding, const Scenario& scenario) const;

@@ -74,6 +74,17 @@ TEST_CASE("a database's idle timeout is no mistake of the lock that it takes awa
   for (const Finding& finding : result.findings) CHECK_FALSE(finding.breach);
 }
 
+TEST_CASE("a key without a TTL does not hide that a lock deletes another's key", "[explore]") {
+  Options options = with_menu("crash");
+  options.timing = fixed_timing;
+  options.max_faults = 1;
+  std::set<analysis::Obligation> broken;
+  const Result result = search(three_tasks(R"({"algorithm": {"name": "setnx", "ttl": null}})"), options);
+  for (const Finding& finding : result.findings)
+    if (finding.breach) broken.insert(finding.breach->obligation);
+  CHECK(broken == std::set{analysis::Obligation::ownership, analysis::Obligation::expiry});
+}
+
 TEST_CASE("shrinking keeps the process, the owner id and the cancellation that a failure needs", "[shrink]") {
   const auto shrunk = [](const Scenario& scenario) {
     return to_json(shrink(scenario, failures_in(run(scenario)).at(0)).scenario);
