@@ -40,7 +40,8 @@ std::string export_run(const Scenario& scenario, const Run& run, ExportFormat fo
                   : role == ScenarioRole::guides ? scenario.name + ", with a real library and real servers"
                                                  : fmt::format("{}, seed {}, algorithm {}", scenario.name, run.seed, scenario.algorithm.name),
       .conclusion = analysis::verdict_with_breach(scenario, run).conclusion,
-      .cause = format == ExportFormat::text && run.trace.observed().everything() ? summarise_with_cause(scenario, run).cause : ""};
+      .cause = format == ExportFormat::text && run.trace.observed().everything() ? summarise_with_cause(scenario, run).cause : "",
+      .bounds = run.bounds};
   switch (format) {
     case ExportFormat::text:
       return export_text(input);

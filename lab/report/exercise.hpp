@@ -27,6 +27,7 @@ struct Judgement {
   Result result = Result::same;
   std::string sentence;  ///< "You have mended it: nothing breaks any more."
   std::string brief{};   ///< with checks by their titles; empty: the same
+  std::string command{};  ///< with which both end, if they do with one
   bool is_good() const { return result == Result::holds || result == Result::mended; }
 };
 

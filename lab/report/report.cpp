@@ -23,7 +23,7 @@ namespace {
 constexpr std::size_t title_width_min = 20;
 
 // Whole milliseconds are enough in a table; the page about one run has the sentence with the exact times.
-std::string seconds_of(TrueTime at) { return decimal_seconds(at.since_zero(), 3) + " s"; }
+std::string seconds_of(TrueTime at) { return decimal_seconds(at.since_zero() + 500us, 3) + " s"; }
 
 std::string first_violation_of(const Summary& summary) {
   return summary.violations.empty() ? "-" : seconds_of(summary.violations.front().at);
@@ -411,10 +411,10 @@ std::string full_report(const Console& console, const Summary& summary, const Re
     page.raw(styled(console, Style::bad, "The lock breaks an obligation.") + fmt::format(" Digest {}.", to_hex(summary.digest)));
   } else if (is_judged) {
     const std::string sentence = page.wording(summary.judgement.sentence, summary.judgement.brief);
-    const std::size_t command = sentence.find(program_name() + " grade ");  // it is never broken
-    for (const std::string& line : wrapped(sentence.substr(0, command), page_width_of(console)))
+    const std::string& command = summary.judgement.command;  // it is never broken
+    for (const std::string& line : wrapped(sentence.substr(0, sentence.size() - command.size()), page_width_of(console)))
       page.raw(styled(console, summary.judgement.is_good() ? Style::good : Style::bad, line));
-    if (command != std::string::npos) page.raw(sentence.substr(command));
+    if (!command.empty()) page.raw(command);
     page.raw(fmt::format("{}Digest {}.", summary.judgement.is_good() ? "Another timing may still fail. " : "", to_hex(summary.digest)));
   } else if (tested == 0) {
     page.raw(fmt::format("ok: the scenario expects nothing{}. Digest {}.", summary.expectations.empty() ? "" : " of this run", to_hex(summary.digest)));

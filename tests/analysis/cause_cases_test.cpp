@@ -756,5 +756,90 @@ TEST_CASE("a broken obligation without a violation has steps") {
              ContainsSubstring("at line 2 creates the key") && ContainsSubstring("release() returns true at line 5"));
 }
 
+const char* const take_with_ttl = "return redis.call('SET', name, 'x', 'NX', 'PX', ttl) and {name = name}";
+
+TEST_CASE("two holders are followed by the release of the other's key") {
+  const std::string clients = R"({"storage": null, "clients": {
+      "a": {"does": [{"acquire": "l"}, {"work": "12s"}, {"release": "l"}]},
+      "b": {"does": [{"acquire": "l"}, {"work": "5s"}, {"release": "l"}]}}})";
+  CHECK_THAT(reported_cause(with_script(redis_lock(take_with_ttl), clients)),
+             ContainsSubstring("a's DEL at line 5 deletes b's key") && ContainsSubstring(": a foreign release") &&
+                 !ContainsSubstring("has released"));
+}
+
+TEST_CASE("a former holder that deletes a key is told with its own hold") {
+  const std::string clients = R"({"storage": null, "clients": {
+      "a": {"does": [{"acquire": "l"}, {"work": "20s"}, {"release": "l"}], "on_expiry": "continue"},
+      "b": {"starts": "18s", "does": [{"acquire": "l"}, {"work": "8s"}, {"release": "l"}]},
+      "c": {"starts": "22s", "does": [{"acquire": "l"}, {"work": "1s"}, {"release": "l"}]}}})";
+  const Scenario scenario = with_script(redis_lock(take_with_ttl), clients);
+  const Run done = run(scenario);
+  const auto later = std::ranges::find_if(done.violations, [](const Violation& one) {
+    return one.check == Check::mutual_exclusion && one.at > TrueTime(21s);
+  });
+  REQUIRE(later != done.violations.end());
+  CHECK_THAT(describe(cause_of(RunAccount(done).account, *later)),
+             ContainsSubstring("a's SET NX PX at line 2 creates the key") && ContainsSubstring("a's key expires") &&
+                 ContainsSubstring("deletes b's key"));
+}
+
+TEST_CASE("a release that sends nothing says so") {
+  const std::string bounds = R"({"bounds": {"stuck_lock": "2s"}})";
+  CHECK_THAT(reported_cause(with_script(redis_lock(take_with_ttl, "return nil"), bounds)),
+             ContainsSubstring("release() returns nil at line 5, without having sent a request"));
+}
+
+TEST_CASE("a key that a failed attempt has left is told with that attempt's end, and with the reply that it missed") {
+  const std::string never_cleans_up = R"(
+      service = "zookeeper"
+      function acquire(name)
+        zookeeper.create("/l", "", {})
+        local own = zookeeper.create("/l/n-", "", {ephemeral = true, sequential = true})
+        while own do
+          local queue = zookeeper.get_children("/l")
+          if not queue then return nil end
+          table.sort(queue)
+          if "/l/" .. queue[1] == own then return {path = own} end
+          if zookeeper.exists("/l/" .. queue[1], {watch = true}) then zookeeper.next_event() end
+        end
+      end
+      function release(lease) return zookeeper.delete(lease.path) end)";
+  Scenario scenario = with_script(never_cleans_up, R"({"nodes": {"service": "zookeeper"}, "clients": {"b": null}})",
+                                  R"({"at": "1.0065s", "partition": [["n1"], ["a"]], "one_way": true, "for": "7s"})");
+  CHECK_THAT(reported_cause(scenario), ContainsSubstring(R"(is answered "n-0000000000", but the reply is)") &&
+                                           ContainsSubstring("acquire() returns nil at line 8") &&
+                                           ContainsSubstring(R"(is answered "n-0000000000, n-0000000001")"));
+}
+
+TEST_CASE("a script's lease on etcd that nothing renews says so, and a get how many keys it has found") {
+  const std::string never_renews = R"(
+      service = "etcd"
+      function acquire(name)
+        local key = name .. "/" .. random_token()
+        local put = etcd.put(key, "", {lease = (etcd.grant(ttl))})
+        local older = etcd.get(name .. "/", {prefix = true, max_create_revision = put.revision - 1})
+        if not older.kvs[1] then return {key = key} end
+        etcd.delete(key)
+        return false
+      end
+      function release(lease) return etcd.delete(lease.key) end)";
+  CHECK_THAT(
+      reported_cause(with_work(with_script(never_renews, R"({"nodes": {"service": "etcd"}})"), 20s)),
+      ContainsSubstring("a's lease expires without any request to renew it") && ContainsSubstring("succeeded, no key"));
+}
+
+TEST_CASE("an operator's deletion is one step") {
+  const std::string cause = reported_cause(two_writers("{}", R"({"at": "2s", "delete_key": "l"})"));
+  CHECK_THAT(cause, ContainsSubstring("an operator deletes a's key") && !ContainsSubstring("the fault"));
+}
+
+TEST_CASE("a write outside the lock is followed by the update that it loses") {
+  const std::string does =
+      R"([{"acquire": "l"}, {"read": "d"}, {"work": "3s"}, {"release": "l"}, {"work": "1s"}, {"write": "d"}])";
+  CHECK_THAT(reported_cause(two_writers(
+                 fmt::format(R"({{"clients": {{"a": {{"does": {0}}}, "b": {{"does": {0}}}}}}})", does), "")),
+             ContainsSubstring("b reads 0") && ContainsSubstring("a lost update"));
+}
+
 }  // namespace
 }  // namespace lockstep::testing

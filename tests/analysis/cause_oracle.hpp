@@ -41,7 +41,7 @@ class CauseOracle {
     std::string rest = sentence.substr(0, sentence.find(". Note: "));  // which is about other runs
     for (const Claim& claim : claims()) check_claim(claim, sentence, rest, objections);
     // A reply, what a script returns and the name of a statement are its own text.
-    rest = std::regex_replace(rest, std::regex(R"((is answered|returns) [^;]*|'s SELECT 1)"), "");
+    rest = std::regex_replace(rest, std::regex(R"((is (first )?answered|returns) [^;]*|'s SELECT 1)"), "");
     std::istringstream words(rest);
     for (std::string word; words >> word;)
       if (word.find_first_not_of("0123456789.,;") == std::string::npos && word.find_first_of("0123456789") == 0)

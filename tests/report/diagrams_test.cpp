@@ -93,7 +93,8 @@ TEST_CASE("mermaid tells stalls and clocks that are off", "[exports][mermaid]") 
   r.add(fact);
   const Trace trace = r.finish(9s);
   const std::string diagram = export_mermaid({trace, History(trace), {}, "t", "", ""});
-  CHECK(diagram.find("Note over p1: 0.0 s: wall clock +5 #37;") != std::string::npos);
-  CHECK(diagram.find("1.0 s: link stalled: alice -#gt; n1") != std::string::npos);
-  CHECK(diagram.find("2.0 s: stall ends: alice -#gt; n1") != std::string::npos);
+  INFO(diagram);
+  CHECK(diagram.find("Note over p1: 0.0 s: clock runs 5 #37; fast") != std::string::npos);
+  CHECK(diagram.find("1.0 s: messages stalled for 1 s: alice -#gt; n1") != std::string::npos);
+  CHECK(diagram.find("2.0 s: the stalled messages go on") != std::string::npos);
 }

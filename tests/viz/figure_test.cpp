@@ -167,15 +167,15 @@ TEST_CASE("figure: a click on a step or on another violation shows why, also in 
   CHECK(reader.model().cursor.at < expiry.at);
 
   const std::vector<Violation>& all = reader.model().recording->run.violations;
-  const auto deletion =
-      std::find_if(all.begin(), all.end(), [](auto& one) { return one.check == Check::foreign_release; });
+  const auto deletion = std::find_if(
+      all.begin(), all.end(), [](auto& one) { return one.check == Check::foreign_release && one.at > TrueTime(20s); });
   REQUIRE(deletion != all.end());
-  CHECK(reader.text_with("alice's DEL deletes bob's key") == nullptr);
+  CHECK(reader.text_with("bob's DEL deletes carol's key") == nullptr);
   reader.perform("view.fit");
   reader.frames(2);
   REQUIRE(reader.click("timeline/ruler", reader.part_of_time(deletion->at), 0.8F));
   reader.settle();
-  CHECK(reader.text_with("alice's DEL deletes bob's key") != nullptr);
+  CHECK(reader.text_with("bob's DEL deletes carol's key") != nullptr);
   reader.check_steps();
 
   reader.perform("export.svg", artefact("figure.svg"));

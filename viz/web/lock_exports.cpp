@@ -1,6 +1,7 @@
 // What the page "Test a lock" calls in its worker: web/site/program.d.ts declares the function and its JSON.
 #include <sstream>
 
+#include "algorithms/user/user_locks.hpp"
 #include "lab/analysis/contract/suite.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/write.hpp"
@@ -17,9 +18,9 @@ Json test_of_lock(const char* lua) {
   const Json lock = {{"algorithm", {{"lua", Json::array({lua})}, {"lua_name", "lock.lua"}}}};
   const ReadResult read = read_scenario_json(analysis::scenario_for_lock(lock), "lock.lua", "");
   if (!read.scenario) {
-    const std::string problem = first_problem(read.problems);
-    const std::size_t place = problem.find("lock.lua:");
-    return {{"result", "error"}, {"headline", problem.substr(place == std::string::npos ? 0 : place)}};
+    const LuaSource source{"lock.lua", lua};
+    const std::string in_script = source.text.size() < LuaSource::bytes_max ? describe_lua(source).problem : "";
+    return {{"result", "error"}, {"headline", in_script.empty() ? first_problem(read.problems) : in_script}};
   }
   Exploration done{*read.scenario, {}, {}};
   Options& options = done.options;

@@ -65,6 +65,7 @@ std::string change_words(const Account& run, const Part& part, const KeyChange& 
   if (change.kind == Change::overwritten && !change.owner && is_lock && !run.is_scripted(request))
     return "updates " + record;
   std::string text = say(change.kind == Change::created ? words.creates : words.overwrites, record).words;
+  if (!change.ttl && change.left) return text + ", which removes its TTL";
   if (!change.ttl)
     return is_lock && run.service.expiry == RecordExpiry::removed && run.trace.observed().key_ttls
                ? text + " without a TTL"
@@ -135,7 +136,7 @@ std::string record_of(const Account& run, ProcessId owner, Resource key) {
   if (key && !run.history.is_lock(key)) return fmt::format("the key \"{}\"", run.trace.key_name(key));
   const std::string text = owner ? fmt::format("{}'s {}", run.trace.name_of(owner), run.record.name)
                                  : fmt::format("the {}", run.record.name);
-  return key && run.story.locks.size() > 1 ? text + ' ' + quoted(run.trace, key) : text;
+  return key && run.story.locks.size() > 1 ? text + (run.has_leader() ? " for " : " ") + quoted(run.trace, key) : text;
 }
 
 bool has_plain_command(const Account& run, const Entry& request) { return !plain_command(run, request).empty(); }
@@ -153,7 +154,7 @@ std::string reply_of(const Account& run, const Entry& request) {
   const Fact& reply = run.trace.facts()[run.story.trips[*request.exchange->reply].sent_fact];
   return reply.extra != 0 || reply.value == 0
              ? ""
-             : abbreviated(run.trace.payload(reply.value).text(), run.has_leader() ? 56 : 32);
+             : abbreviated(run.trace.payload(reply.value).text(), run.has_leader() ? 128 : 32);
 }
 
 std::string effect_of(const Account& run, const Part& request, bool is_brief) {
@@ -164,9 +165,8 @@ std::string effect_of(const Account& run, const Part& request, bool is_brief) {
   // The trace does not say what a script makes of a reply, so the reply itself is told.
   if (const std::string reply = is_brief ? "" : reply_of(run, entry); !reply.empty()) {
     // The replies of services with a leader are phrases.
-    const std::string answer = request.varies     ? "is answered with varying replies"
-                               : run.has_leader() ? fmt::format("is answered \"{}\"", reply)
-                                                  : "is answered " + reply;
+    const std::string answer =
+        fmt::format("is {}answered {}", request.varies ? "first " : "", run.has_leader() ? '"' + reply + '"' : reply);
     if (entry.answer == Answer::queued)
       return fmt::format("adds a {} to the queue behind {}, and {}", run.record.name, found, answer);
     if (entry.answer == Answer::changed) return changes_words(run, request) + (request.varies ? "" : ", and " + answer);
@@ -174,7 +174,10 @@ std::string effect_of(const Account& run, const Part& request, bool is_brief) {
     if (run.trace.payload(run.request_of(entry).value).is_command("GET") && !entry.found &&
         entry.answer == Answer::unchanged)
       return "finds no key, and " + answer;
-    return entry.found && entry.found != entry.subject ? fmt::format("{}, while {} exists", answer, found) : answer;
+    // In a queue there is always another's record.
+    const bool meets_key =
+        entry.found && entry.found != entry.subject && (!run.has_leader() || entry.answer == Answer::refused);
+    return meets_key ? fmt::format("{}, while {} exists", answer, found) : answer;
   }
   if (run.is_scripted(entry) && entry.answer >= Answer::waits && entry.answer < Answer::changed &&
       entry.answer != Answer::queued) {
@@ -249,6 +252,22 @@ std::string reply_label_of(const Account& run, const Entry& request) {
     default:
       return "OK";
   }
+}
+
+std::string label_of(const Account& run, const exports::Exchange& request) {
+  const exports::Trip& sent = run.story.trips[request.trip];
+  if (sent.operation == store::op::write_fenced) return fmt::format("write {}, token {}", sent.value, sent.token);
+  if (sent.operation == store::op::write) return fmt::format("write {}", sent.value);
+  if (!words_of(sent.operation).has_payload || sent.value == 0) return std::string(name_of(sent.operation));
+  return command_of(run, {.kind = EntryKind::request, .exchange = &request});
+}
+
+std::string reply_label_of(const Account& run, const exports::Exchange& request) {
+  if (run.service.watches.has(run.story.trips[request.trip].operation)) return "notification";
+  const Entry* const answer = run.answer_to(request);
+  return answer == nullptr || (answer->changes.empty() && !answer->has_no_result() && !has_plain_command(run, *answer))
+             ? ""
+             : reply_label_of(run, *answer);
 }
 
 Clause change_clause(const Account& run, const Part& part, bool names_servers) {

@@ -32,6 +32,9 @@ void add_likeness(const Account& run, const Entry& entry, Likeness& to,
     add({number(change.kind), change.key == entry.lock ? whose(change.owner) : -2, change.ttl ? 1 : 0,
          change.shortens_ttl() ? 1 : 0});
   if (entry.kind == EntryKind::change) add({entry.changes.front().key.value});
+  // A reply that is lost or held up is not like one that its client has acted on at once.
+  if (entry.kind == EntryKind::request && entry.answer > Answer::waits)
+    add({entry.exchange->life.end - entry.at > 10 * round_max ? 1 : 0});
   if (entry.is_request()) to.commands += command_of(run, entry) + '\n';
   if (const LockDecision* const decision = entry.decision)
     add({decision->is_renewal ? 1 : 0, decision->is_accepted ? 1 : 0, number(decision->votes),
@@ -134,6 +137,13 @@ class StepJoiner {
     }
     for (Step& step : steps_) step = step_of(run_, std::move(step.entries));
     std::sort(steps_.begin(), steps_.end(), [](const Step& a, const Step& b) { return &a.last() < &b.last(); });
+    // A server may answer a request that has waited before it records the change that ends the wait.
+    for (std::size_t i = 1; is_compact_ && i < steps_.size(); ++i)
+      if (const Entry& reply = steps_[i - 1].last(), &change = *steps_[i].entries.front();
+          reply.is_request() && reply.answer == Answer::acknowledged &&
+          reply.exchange->executed.value_or(reply.at) < reply.at - round_max && !change.changes.empty() &&
+          change.server == reply.server && main_entry(steps_[i]).at == reply.at)
+        std::swap(steps_[i - 1], steps_[i]);
     return std::move(steps_);
   }
 

@@ -55,6 +55,25 @@ std::string result_words(const Part& part, int told_line = 0) {
                      part.varies || mark.elapsed < noticeable_min ? "" : ", after " + length_text(mark.elapsed));
 }
 
+bool releases_without_request(const Account& run, const Entry& result) {
+  if (result.mark->kind != LuaMark::Kind::releases || result.mark->elapsed > 0ns) return false;
+  const std::vector<exports::Trip>& all = run.story.trips;
+  const auto now = std::partition_point(all.begin(), all.end(), [&](auto& one) { return one.sent < result.at; });
+  const auto later = std::partition_point(now, all.end(), [&](auto& one) { return one.sent == result.at; });
+  return std::none_of(now, later, [&](const exports::Trip& one) { return one.from == result.subject; });
+}
+
+/// A session that its client was to keep alive.
+bool is_never_renewed(const Account& run, const Entry& lease_end) {
+  const Acquisition& call = *run.history.find(lease_end.acquisition);
+  const auto held = during(run.of_process(call.client), {call.granted.at, run.story.end});
+  return run.has_leader() && !run.trace.lua_marks().empty() && call.extensions == 0 &&
+         std::none_of(held.begin(), held.end(), [&](const Entry* one) {
+           return one->is_request() && !one->is_access() && run.request_of(*one).sent >= call.granted.at &&
+                  run.request_of(*one).sent <= lease_end.at;
+         });
+}
+
 std::string grant_words(const Account& run, const Part& part) {
   const Entry& grant = *part.entry;
   std::vector<std::string> with;
@@ -74,6 +93,22 @@ std::string grant_words(const Account& run, const Part& part) {
   return grant.peer ? fmt::format("{}, while {} is still in it", text, run.trace.name_of(grant.peer)) : text;
 }
 
+/// Of a call that ends without a reply to its last request.
+std::string request_under_way(const Account& run, const Part& end) {
+  const Entry& entry = *end.entry;
+  const std::vector<exports::Exchange>& all = run.story.exchanges;
+  const auto later = std::partition_point(all.begin(), all.end(), [&](auto& one) { return one.life.begin < entry.at; });
+  const TrueTime begin = run.history.find(entry.acquisition)->started.at;
+  for (auto one = std::make_reverse_iterator(later); !end.varies && one != all.rend() && one->life.begin >= begin;
+       ++one) {
+    const Entry request{.kind = EntryKind::request, .phase = Phase::asking, .exchange = &*one};
+    if (run.request_of(request).acquisition != entry.acquisition) continue;
+    const bool is_open = one->life.end > entry.at && has_plain_command(run, request);
+    return is_open ? fmt::format(", without waiting for the reply to the {}", command_of(run, request)) : "";
+  }
+  return "";
+}
+
 /// What follows the name of a client that is the subject.
 std::string client_words(const Account& run, const Part& part) {
   using enum EntryKind;
@@ -88,7 +123,7 @@ std::string client_words(const Account& run, const Part& part) {
     case grant:
       return grant_words(run, part);
     case give_up:
-      return "stops trying to acquire " + lock;
+      return "stops trying to acquire " + lock + request_under_way(run, part);
     case entry_without_lock:
       return "enters the critical section without " + lock;
     case renewal:
@@ -218,15 +253,16 @@ class StepWriter {
     if (entry.kind == violation) return add_violation(entry);
     if (entry.kind >= pause) return append(world_clause(run_, part, viewpoint_));
     if (entry.kind == result)
-      return append(say(before_ == nullptr ? "{}'s {}" : "{1}", who,
-                        result_words(part, before_ == nullptr ? 0 : step_.parts.front().entry->line)));
+      return append(say(before_ == nullptr ? "{}'s {}{}" : "{1}{2}", who,
+                        result_words(part, before_ == nullptr ? 0 : step_.parts.front().entry->line),
+                        releases_without_request(run_, entry) ? ", without having sent a request" : ""));
     if (entry.kind == failed_renewal && entry.value == 0 && before_ != nullptr && before_->entry->kind == decision)
       return;
     if (entry.kind == job_due) return append(say(part.varies ? "a job is due" : "job {} is due", entry.value));
     if (entry.kind == lease_end)
       return append(say(entry.value == 1 ? "{0}'s lock is reported lost, but {0} is still in the critical section"
-                                         : "{0}'s lease expires, but {0} is still in the critical section",
-                        who));
+                                         : "{0}'s lease expires{1}, but {0} is still in the critical section",
+                        who, is_never_renewed(run_, entry) ? " without any request to renew it" : ""));
     if (entry.kind == give_up && !step_.repeats.empty()) return append(say("{} gives up that acquire", who));
     if (before_ != nullptr && before_->entry->kind >= decision && before_->entry->kind < pause &&
         before_->entry->kind != result && !before_->entry->is_rejected_attempt())
@@ -303,7 +339,7 @@ class StepWriter {
       if (!is_answered && (reply.lost || !reply.losses.empty()))
         clause_.words += ", but the reply is lost";
       else if (flight > late_min && (!is_answered || !reply.losses.empty()))
-        clause_.words += ", but the reply is held up";
+        clause_.words += reply.arrivals.empty() ? ", but the reply never arrives" : ", but the reply is held up";
     }
   }
 
@@ -318,6 +354,11 @@ class StepWriter {
     if (check == Check::stale_write &&
         has([](const Entry& one) { return one.violation != nullptr && one.violation->check == Check::lost_update; }))
       return;
+    if (check == Check::foreign_release && before_ != nullptr && before_->entry->is_request() &&
+        changes_foreign_key(*before_->entry)) {
+      clause_.words += before_->entry->has(KeyChange::Kind::deleted) ? ": a foreign release" : ": a foreign renewal";
+      return;
+    }
     append(violation_clause(run_, entry));
   }
 
@@ -330,14 +371,6 @@ class StepWriter {
 
 bool is_passed_on(const Entry& entry) {
   return entry.is_copy() || entry.kind == EntryKind::late_copy || entry.has(KeyChange::Kind::handed_over);
-}
-
-/// Also where its client shares the key with others, and cuts their TTL.
-bool changes_foreign_key(const Entry& entry) {
-  return std::any_of(entry.changes.begin(), entry.changes.end(), [&entry](const KeyChange& one) {
-    return one.key == entry.lock && ((one.owner && one.owner != entry.subject) ||
-                                     (entry.phase == Phase::asking && one.shortens_ttl() && one.left));
-  });
 }
 
 /// The last part that is no violation, if there is one.
@@ -463,6 +496,13 @@ Tone tone_of(const Account& run, const Entry& entry) {
 }
 
 }  // namespace
+
+bool changes_foreign_key(const Entry& entry) {
+  return std::any_of(entry.changes.begin(), entry.changes.end(), [&entry](const KeyChange& one) {
+    return one.key == entry.lock && ((one.owner && one.owner != entry.subject) ||
+                                     (entry.phase == Phase::asking && one.shortens_ttl() && one.left));
+  });
+}
 
 std::string Clause::sentence() const {
   std::string text = words + '.';

@@ -42,6 +42,8 @@ Tone tone_of(const Account& run, const Step& step);
 
 // Of a request.
 
+/// Also where its client shares the key with others, and cuts their TTL.
+bool changes_foreign_key(const Entry& entry);
 /// "SET NX PX", "script", "renewal".
 std::string command_of(const Account& run, const Entry& request);
 /// Whether a beginner would know that command. The others keep sessions and queues.
@@ -52,6 +54,13 @@ std::string reply_of(const Account& run, const Entry& request);
 std::string late_reply_of(const Account& run, const Step& step);
 /// For the arrow of its reply: "OK", "refused".
 std::string reply_label_of(const Account& run, const Entry& request);
+
+// Of its two messages, whatever has become of them.
+
+/// "SET NX PX", "write 1".
+std::string label_of(const Account& run, const exports::Exchange& request);
+/// Empty: it says nothing that a beginner would know.
+std::string reply_label_of(const Account& run, const exports::Exchange& request);
 
 /// As far as the words tell lengths apart.
 Duration as_told(Duration length);

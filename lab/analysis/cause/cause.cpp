@@ -18,8 +18,10 @@ namespace {
 using account::Account;
 using account::Entry;
 
-/// Of a longer history, the first and the last steps are told, and its faults.
-constexpr std::size_t steps_max = 16, first_steps = 4;
+/// Of a longer history, so many steps are told, and always those at its two ends.
+constexpr std::size_t steps_max = 24, end_steps = 2;
+/// Beyond those, so many faults that the trace does not record.
+constexpr std::size_t unrecorded_max = 4;
 
 CauseStep worded(const Account& run, const account::Step& step) {
   const Entry &main = main_entry(step), &last = step.last();
@@ -100,23 +102,43 @@ account::Selection first_effects(const Account& run, const ViolationHistory& his
   return effects;
 }
 
-/// Returns how many it has left out: first the replies that a script has gone on from, then the middle.
-std::size_t shorten(std::vector<account::Step>& steps) {
-  const std::size_t all = steps.size();
-  const auto is_passed_over = [](const Entry* one) {
-    return one->line != 0 && one->kind == account::EntryKind::request && one->answer == account::Answer::acknowledged;
+/// Whether the step is all that a fault without an entry has done.
+bool is_done_by(const Account& run, const CauseStep& step, const FaultOccurrence& fault) {
+  if (step.at != fault.at || step.entries.empty()) return false;
+  const Entry& first = run.entries()[step.entries.front()];
+  return first.kind == account::EntryKind::change && is_by_operator(run.fact_of(first)) &&
+         std::count(fault.processes.begin(), fault.processes.end(), first.server) > 0;
+}
+
+/// How much a history needs it: what changes no key and fails no request, least.
+int weight_of(const Account& run, const account::Step& step) {
+  const auto has = [&step](auto matches) {
+    return std::any_of(step.entries.begin(), step.entries.end(), [&](const Entry* one) { return matches(*one); });
   };
-  for (auto step = steps.begin(); steps.size() > steps_max && step != steps.end();)
-    step = std::all_of(step->entries.begin(), step->entries.end(), is_passed_over) ? steps.erase(step) : step + 1;
-  for (const bool spares_faults : {true, false})
-    for (std::size_t i = first_steps; steps.size() > steps_max && i + 1 < steps.size();) {
-      const Entry& last = steps[i].last();
-      if (last.violation != nullptr || (spares_faults && (last.is_fault() || i + steps_max / 2 >= steps.size())))
-        ++i;
-      else
-        steps.erase(steps.begin() + static_cast<std::ptrdiff_t>(i));
-    }
-  return all - steps.size();
+  if (step.last().violation != nullptr) return 5;
+  if (step.last().is_fault()) return 4;
+  if (tone_of(run, step) == account::Tone::turn || has([](const Entry& one) { return one.has_no_result(); })) return 3;
+  if (has([](const Entry& one) { return !one.changes.empty() || one.kind == account::EntryKind::grant; })) return 2;
+  return has([](const Entry& one) { return one.answer != account::Answer::acknowledged; }) ? 1 : 0;
+}
+
+/// Returns how many it has left out: those with the least weight, and of these the middle.
+std::size_t shorten(const Account& run, std::vector<account::Step>& steps) {
+  const std::size_t all = steps.size();
+  if (all <= steps_max) return 0;
+  std::vector<std::tuple<int, std::size_t, std::size_t>> order;
+  for (std::size_t i = 0; i < all; ++i) {
+    const std::size_t depth = std::min(i, all - 1 - i);
+    order.emplace_back(depth < end_steps ? -6 : -weight_of(run, steps[i]), depth, i);
+  }
+  std::sort(order.begin(), order.end());
+  order.resize(steps_max);
+  std::sort(order.begin(), order.end(), [](auto& a, auto& b) { return std::get<2>(a) < std::get<2>(b); });
+  std::vector<account::Step> kept;
+  kept.reserve(steps_max);
+  for (const auto& [weight, depth, index] : order) kept.push_back(std::move(steps[index]));
+  steps = std::move(kept);
+  return all - steps_max;
 }
 
 /// The times are those of the whole run, so it says if they depend on faults that the cause does not name.
@@ -153,8 +175,8 @@ Cause cause_from(const Account& run, const Violation& violation, const Violation
   if (const std::string_view reason = reason_for(cause.mechanism, violation.check); !reason.empty())
     cause.reason = std::string(reason) + '.';
   account::Selection all = first_effects(run, history);
-  all.insert(all.end(), history.entries.begin(), history.entries.end());
-  all.insert(all.end(), history.faults.begin(), history.faults.end());
+  for (const account::Selection* part : {&history.entries, &history.faults, &history.context})
+    all.insert(all.end(), part->begin(), part->end());
   std::sort(all.begin(), all.end());
   all.erase(std::unique(all.begin(), all.end()), all.end());
   std::vector<account::Step> steps = with_repeats_folded(run, steps_of(run, all, true), [&](ProcessId process) {
@@ -162,7 +184,7 @@ Cause cause_from(const Account& run, const Violation& violation, const Violation
   });
   const auto unrecorded = std::count_if(entries.begin(), entries.end(), [](auto& one) { return one.empty(); });
   drop_implied(steps, static_cast<std::size_t>(unrecorded), violation);
-  const std::size_t left_out = shorten(steps);
+  const std::size_t left_out = shorten(run, steps);
   std::set<ProcessId> processes = history.principals;
   for (const account::Step& step : steps)
     if (step.others.size() < 3) processes.insert(step.others.begin(), step.others.end());
@@ -186,7 +208,12 @@ Cause cause_from(const Account& run, const Violation& violation, const Violation
     CauseFault& fault = cause.faults[i];
     if (!entries[i].empty()) {
       fault.text = clause_of(run, step_of(run, entries[i]), account::Viewpoint::hindsight).words;
-    } else if (told.size() < steps_max + first_steps) {
+    } else if (const auto effect = std::find_if(
+                   told.begin(), told.end(), [&](auto& one) { return is_done_by(run, one.first, *fault.occurrence); });
+               effect != told.end()) {
+      effect->second.push_back(i);
+      fault.text = effect->first.text;
+    } else if (told.size() < steps_max + unrecorded_max) {
       const std::vector<ProcessId>& hit = fault.occurrence->processes;
       told.insert(told.begin(), {{.kind = CauseStep::Kind::fault,
                                   .at = fault.occurrence->at,
@@ -231,7 +258,7 @@ Cause cause_of_events(const Account& run, std::span<const std::size_t> facts) {
   std::vector<account::Step> steps =
       with_repeats_folded(run, steps_of(run, told, true), [](ProcessId) { return true; });
   Cause cause;
-  cause.remark = remark_on(cause, shorten(steps));
+  cause.remark = remark_on(cause, shorten(run, steps));
   for (const account::Step& step : steps) cause.steps.push_back(worded(run, step));
   return cause;
 }

@@ -53,6 +53,7 @@ class HistoryFinder {
       add_consequences();
     std::sort(found_.entries.begin(), found_.entries.end());
     found_.entries.erase(std::unique(found_.entries.begin(), found_.entries.end()), found_.entries.end());
+    if (has_bystanders_) add_context();
     return std::move(found_);
   }
 
@@ -110,9 +111,9 @@ class HistoryFinder {
   const Entry* last_attempt_of(const Acquisition& call, TrueTime until) const {
     Selection later;
     const Entry* first = nullptr;
-    const auto is_repeated = [&](const Entry& request) {
+    const auto repeat_of = [&](const Entry& request) {
       const exports::Trip& sent = run_.request_of(request);
-      return std::any_of(later.begin(), later.end(), [&](const Entry* one) {
+      return std::find_if(later.rbegin(), later.rend(), [&](const Entry* one) {
         const exports::Trip& again = run_.request_of(*one);
         // A lock may ask one node after the other, but only a quorum lock counts their answers.
         return one->exchange != request.exchange && again.operation == sent.operation && one->line == request.line &&
@@ -126,8 +127,16 @@ class HistoryFinder {
       if (run_.is_lock_request(one) || one.answer == Answer::found) {
         if ((one.answer == Answer::refused || one.answer == Answer::found ||
              (one.has_no_result() && run_.answer_to(*one.exchange) == nullptr) || one.answer == Answer::error) &&
-            is_repeated(one))
+            repeat_of(one) != later.rend()) {
+          // What a built-in lock has only looked up after that request belongs to the same attempt.
+          const auto again = repeat_of(one);
+          if (!run_.is_scripted(one) && first->answer == Answer::found &&
+              std::none_of(first, *again, [&](const Entry& between) {
+                return between.acquisition == call.id && !between.changes.empty();
+              }))
+            first = *again;
           return true;
+        }
         later.push_back(&one);
       }
       if (first == nullptr || one.kind != EntryKind::acquire) first = &one;
@@ -185,8 +194,8 @@ class HistoryFinder {
     if (request.answer == Answer::acknowledged)
       return run_.service.watches.has(sent.operation) || request.found || (is_wait && run_.is_lock_request(request));
     if (request.phase != Phase::asking)
-      return has_plain_command(run_, request) || (sent.resource && request.has_no_result()) ||
-             (is_wait && sent.resource);
+      return has_plain_command(run_, request) || request.found == request.subject ||
+             (sent.resource && request.has_no_result()) || (is_wait && sent.resource);
     if (run_.is_lock_request(request) || (request.answer >= Answer::found && request.answer <= Answer::unconfirmed))
       return true;
     // A failed attempt cleans up after itself, and a lock with a queue reads it.
@@ -382,7 +391,10 @@ class HistoryFinder {
   void add_consequences() {
     const auto is_theirs = [this](const Entry* access) {
       return access != nullptr && access->at >= violation_.at &&
-             std::count(found_.calls.begin(), found_.calls.end(), run_.history.find(access->acquisition)) > 0;
+             std::any_of(found_.calls.begin(), found_.calls.end(), [&](const Acquisition* call) {
+               return access->phase == Phase::inside ? call->id == access->acquisition
+                                                     : call == call_of(access->subject, lock_, access->at);
+             });
     };
     for (const bool is_stale : {false, true})
       for (const Violation& harm : run_.violations) {
@@ -390,10 +402,11 @@ class HistoryFinder {
             !is_theirs(access_at(harm.fact)))
           continue;
         const Selection accesses = accesses_of(harm);
-        // The read matters only if a fence had no reason to stop the write.
-        const bool is_in_order = accesses.size() == 3 && accesses[0]->token > accesses[1]->token;
+        // The read matters only if no lock covered the write, or a fence had no reason to stop it.
+        const bool has_read =
+            accesses.size() == 3 && (accesses[0]->token > accesses[1]->token || accesses[0]->phase != Phase::inside);
         for (const Entry* const access : accesses)
-          if (access->kind == EntryKind::write || is_in_order) found_.entries.push_back(access);
+          if (access->kind == EntryKind::write || has_read) found_.entries.push_back(access);
         // What has let the writer go on.
         for (const Entry* const entry : during(run_.of_lock(lock_), {until_, harm.at}))
           if (entry->subject == accesses[0]->subject && entry->phase == Phase::inside && entry->is_request() &&
@@ -545,6 +558,64 @@ class HistoryFinder {
         was_refused = add_answers(worker, {due.begin, until_}) || was_refused;
       }
     if (was_refused) add_refusers({due.begin, until_});
+  }
+
+  // -- the context --
+
+  void add_context() {
+    std::set<AcquisitionId> seen;
+    for (const Entry* const entry : Selection(found_.entries)) {
+      const Acquisition* const call = run_.history.find(entry->acquisition);
+      if (call == nullptr || !entry->is_request() || (entry->changes.empty() && entry->answer != Answer::queued) ||
+          entry->at > until_ || !seen.insert(call->id).second)
+        continue;
+      if (!added_.contains(call->id) && call->granted.at < entry->at) add_former_holder(*call, *entry);
+      if (std::count(found_.calls.begin(), found_.calls.end(), call) > 0) add_failed_attempt(*call, *entry);
+    }
+    if (!is_liveness(violation_.check)) add_foreign_release();
+  }
+
+  /// It still makes this change, although its own key had ended before the clean state. The others' keys of that time
+  /// are no part of the history.
+  void add_former_holder(const Acquisition& call, const Entry& change) {
+    const auto known = std::ssize(found_.entries);
+    add_call(call, change.at);
+    for (const Entry* const entry : during(run_.of_lock(change.lock), {call.counts_from, change.at}))
+      if (entry->acquisition == call.id && !entry->is_copy() && entry->answer != Answer::drawn) add(*entry);
+    found_.context.insert(found_.context.end(), found_.entries.begin() + known, found_.entries.end());
+    found_.entries.erase(found_.entries.begin() + known, found_.entries.end());
+  }
+
+  /// How the attempt ended that has left this key, if it was not the call's last.
+  void add_failed_attempt(const Acquisition& call, const Entry& key) {
+    const Entry* const last = last_attempt_of(call, until_);
+    if (last == nullptr || last <= &key) return;
+    for (const Entry* const entry : during(run_.of_process(call.client), {key.at, last->at})) {
+      if (entry <= &key || entry >= last || entry->acquisition != call.id) continue;
+      if (entry->is_rejected_attempt() || (entry->has_no_result() && !is_routine(run_, *entry)))
+        found_.context.push_back(entry);
+      if (entry->is_rejected_attempt()) return;
+    }
+  }
+
+  /// The first time that one of the holders goes on to release or renew the other's key, unless the history has such
+  /// a request already.
+  void add_foreign_release() {
+    if (std::any_of(found_.entries.begin(), found_.entries.end(),
+                    [](const Entry* one) { return one->is_request() && account::changes_foreign_key(*one); }))
+      return;
+    const auto is_theirs = [this](AcquisitionId call) {
+      return std::count(found_.calls.begin(), found_.calls.end(), run_.history.find(call)) > 0;
+    };
+    for (const Violation& harm : run_.violations) {
+      if (harm.check != Check::foreign_release || harm.at < violation_.at) continue;
+      const Entry* const request = last_of(harm.clients.front(), harm.at, [&harm](const Entry& one) {
+        return one.at < harm.at || (one.is_request() && !one.changes.empty());
+      });
+      if (request == nullptr || request->at != harm.at || !is_theirs(request->acquisition)) continue;
+      found_.context.insert(found_.context.end(), {request, &run_.entry_of(harm)});
+      return;
+    }
   }
 
   // -- the world --

@@ -10,6 +10,7 @@ namespace lockstep {
 struct ViolationHistory {
   account::Selection entries;  ///< without faults
   account::Selection faults;
+  account::Selection context;  ///< what explains those entries or follows from them; no mechanism depends on it
   /// Those of a violation of safety, in the order in which the service gave them the lock.
   std::vector<const Acquisition*> calls;
   std::set<ProcessId> principals;  ///< the clients whose steps are told one by one
@@ -18,7 +19,8 @@ struct ViolationHistory {
 /// For safety: what happened to the lock since its last clean state, and what the clients of the violation did in their
 /// last attempts and since. For a wait: the answers that the waiters got, and the history of what refused them.
 /// Its faults are all that hit those clients, a server or a link in that time.
-/// `has_bystanders`: also the calls of other clients that got the lock meanwhile. No mechanism depends on those.
+/// `has_bystanders`: also the context, and the calls of other clients that got the lock meanwhile. No mechanism depends
+/// on those.
 ViolationHistory history_of(const account::Account& run, const Violation& violation, bool has_bystanders = true);
 
 /// mechanism.cpp: the first one whose defining events are in the history.

@@ -576,6 +576,8 @@ class MechanismFinder {
     if (const std::optional<Mechanism> clock = wrong_clock(wait_, wait_.length() / 2)) return *clock;
     if (entry([](const Entry& one) { return one.answer == Answer::refused && one.found == one.subject; }) != nullptr)
       return discarded_grant;
+    if (entry([](const Entry& one) { return one.answer == Answer::queued && one.peer == one.subject; }) != nullptr)
+      return self_blocked;
     if (fault([this](const Entry& one) {
           return one.kind == EntryKind::crash &&
                  std::any_of(history_.calls.begin(), history_.calls.end(),

@@ -108,7 +108,7 @@ std::string_view reason_for(Mechanism mechanism, Check check) {
     case lease_overestimated:
       return "The holder took its lease for longer than its key lived";
     case session_ended:
-      return "The service ended the holder's session, and the holder did not notice";
+      return "The service ended a client's session, and the client did not notice";
     case lost_in_restart:
       return is_token  ? "A restart lost the counter of the fencing tokens"
              : is_wait ? "A restart lost data that the lock depends on"

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "lab/analysis/contract/lock_judge.hpp"
-#include "lab/analysis/index/narrator.hpp"
 #include "sim/check/brief_times.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/abbreviated.hpp"
@@ -91,12 +90,8 @@ class PlaceFinder {
 }  // namespace
 
 void word_events(Breach& breach, const Run& run) {
-  const exports::Narrator narrator(run.trace);
-  const std::span<const Fact> facts = run.trace.facts();
-  for (const std::size_t index : breach.evidence)
-    if (index < facts.size())
-      breach.events.push_back(fmt::format("{}: {} {}", words_of(facts[index].at),
-                                          run.trace.name_of(facts[index].process), narrator.phrase(index)));
+  for (const CauseStep& step : cause_of_events(RunAccount(run).account, breach.evidence).steps)
+    breach.events.push_back(fmt::format("{}: {}", time_of(step), step.text));
 }
 
 std::string Hearing::cite(std::size_t fact) {

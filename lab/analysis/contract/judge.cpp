@@ -186,13 +186,14 @@ class RunJudge {
       if (found == keys.present().end()) continue;
       const LockKey& key = *found->second;
       if (key.is_copy || hearing_.contract.needs_no_ttl || key.life / ttls_max <= hearing_.contract.ttl) continue;
-      hearing_.blame(
-          Obligation::expiry, key.written_by,
-          fmt::format("{}'s key on {} {} at {}", hearing_.name_of(key.owner), hearing_.name_of(node),
-                      key.life == Duration::max() ? "has no TTL"
-                                                  : fmt::format("gets a TTL of {} instead of {}", words_of(key.life),
-                                                                words_of(hearing_.contract.ttl)),
-                      hearing_.cite(key.written)));
+      hearing_.blame(Obligation::expiry, key.written_by,
+                     fmt::format("{}'s key on {} {} at {}", hearing_.name_of(key.owner), hearing_.name_of(node),
+                                 key.life == Duration::max()
+                                     ? "has no TTL"
+                                     : fmt::format("gets a TTL of {} instead of {}",
+                                                   words_of(std::chrono::ceil<std::chrono::milliseconds>(key.life)),
+                                                   words_of(hearing_.contract.ttl)),
+                                 hearing_.cite(key.written)));
     }
     written_.clear();
   }

@@ -24,6 +24,7 @@ struct ExportInput {
   std::string subtitle;  ///< what tells this run from others, such as "seed 7, algorithm redlock"
   std::string conclusion{};  ///< of the run's verdict; empty: what the violations alone say
   std::string cause{};       ///< of the worst violation, as a report gives it; empty: what the trace alone shows
+  Bounds bounds{};           ///< those that the violations were found with
 };
 
 /// A transcript: one line per fact, for people and for tests that compare whole runs.

@@ -15,9 +15,9 @@
 #include <utility>
 #include <vector>
 
+#include "lab/analysis/account/vocabulary.hpp"
 #include "lab/analysis/cause/cause.hpp"
 #include "lab/analysis/cause/cause_verdict.hpp"
-#include "lab/analysis/index/narrator.hpp"
 #include "lab/analysis/index/story.hpp"
 #include "sim/check/words.hpp"
 #include "lab/report/exports/formats.hpp"
@@ -99,7 +99,7 @@ class Diagram {
  public:
   Diagram(const ExportInput& input, const MermaidLimits& limits)
       : input_(input), trace_(input.trace), limits_(limits), story_(input.trace, input.history),
-        narrator_(input.trace) {
+        account_(input.trace, input.history, story_, input.violations, input.bounds) {
     find_choir();
   }
 
@@ -218,7 +218,7 @@ class Diagram {
       if (request.round != 0) {
         const auto [at, is_new] = rounds.try_emplace({request.acquisition, request.round, request.operation}, lines_.size());
         if (is_new) {
-          lines_.push_back(line_of(request, "->>", Need::message));
+          lines_.push_back(line_of(exchange, Need::message));
           votes.resize(lines_.size());
         }
         ++votes[at->second].first;
@@ -227,7 +227,7 @@ class Diagram {
         continue;
       }
       const bool is_at_store = trace_.role_of(request.to) == Role::store;
-      Line line = line_of(request, "->>", is_at_store ? Need::deed : Need::message);
+      Line line = line_of(exchange, is_at_store ? Need::deed : Need::message);
       if (request.arrivals.empty()) {
         line.arrow = "-x";
         line.text += request.lost ? " (lost)" : " (still in flight)";
@@ -238,11 +238,12 @@ class Diagram {
       }
       if (reply != nullptr) {
         line.messages = 2;
+        const std::string said = reply_label_of(account_, exchange);
         if (!reply->arrivals.empty() && !reply->ignored && !is_late(*reply)) {
-          line.text += fmt::format(": {}", name_of(reply->outcome));
+          line.text += said.empty() ? "" : ": " + said;
         } else {
           Line answer = line_of(*reply, reply->arrivals.empty() ? "--x" : "-->>", Need::turn);
-          answer.text = fmt::format("{}{}", name_of(reply->outcome),
+          answer.text = fmt::format("{}{}", said.empty() ? "reply" : said,
                                     reply->arrivals.empty() ? " (lost)" : reply->ignored ? " (too late)" : " (late)");
           line.messages = 1;
           lines_.push_back(std::move(answer));
@@ -263,6 +264,7 @@ class Diagram {
       const char* arrow = trip.arrivals.empty() ? "-x" : is_reply ? "-->>" : "->>";
       if (is_reply && !is_odd) continue;
       Line line = line_of(trip, arrow, is_odd ? Need::turn : Need::message);
+      if (!trip.is_reply) line.text = account_.narrator().request(trace_.facts()[trip.sent_fact]);
       if (trip.arrivals.empty()) line.text += trip.lost ? " (lost)" : " (still in flight)";
       if (is_late(trip)) line.text += fmt::format(" (in flight for {})", short_length(trip.arrivals.front() - trip.sent));
       lines_.push_back(std::move(line));
@@ -278,129 +280,41 @@ class Diagram {
     line.to = speaker(trip.to);
     line.arrow = arrow;
     line.messages = 1;
-    if (!trip.is_reply) line.text = narrator_.request(trace_.facts()[trip.sent_fact]);
+    return line;
+  }
+  Line line_of(const Exchange& exchange, Need need) const {
+    const Trip& request = story_.trips[exchange.trip];
+    Line line = line_of(request, "->>", need);
+    line.text = label_of(account_, exchange);
+    if (request.resource && story_.locks.size() > 1) line.text += ' ' + quoted(trace_, request.resource);
     return line;
   }
   static bool is_late(const Trip& trip) { return !trip.arrivals.empty() && trip.arrivals.front() - trip.sent > 1s; }
 
+  /// The arrows tell the requests, so a note has one only if it is a turn.
   void add_notes() {
-    const auto note = [this](TrueTime at, std::size_t order, ProcessId process, const std::string& text, Need need) {
-      Line line;
-      line.at = line.last = at;
-      line.order = order;
-      line.need = need;
+    using account::EntryKind;
+    account::Selection entries;
+    for (const account::Entry& entry : account_.entries())
+      if (entry.violation == nullptr && !entry.is_access() &&
+          (entry.kind == EntryKind::release || !is_routine(account_, entry)))
+        entries.push_back(&entry);
+    for (const account::Step& step : steps_of(account_, entries, false)) {
+      const account::Entry& main = main_entry(step);
+      const account::Tone tone = tone_of(account_, step);
+      if (main.is_request() && tone != account::Tone::turn) continue;
+      const ProcessId process = main.cut != nullptr || main.link_change != nullptr ? ProcessId() : place_of(account_, step);
+      const bool is_one_of_many = process && is_in_choir_.at(process.value) && step.parts.front().places.size() == 1;
+      Line& line = lines_.emplace_back();
+      line.at = line.last = main.at;
+      line.order = main.is_request() ? 2 * trace_.facts().size() + main.fact : main.fact;
+      line.need = tone != account::Tone::plain                                      ? Need::turn
+                  : main.kind == EntryKind::job_begin                               ? Need::deed
+                  : main.kind == EntryKind::grant || main.kind == EntryKind::release ? Need::grant
+                                                                                    : Need::message;
       line.from = process ? speaker(process) : process;
-      const bool is_one_of_many = process && is_in_choir_.at(process.value);
-      line.text = is_one_of_many ? fmt::format("{}: {}", trace_.name_of(process), text) : text;
-      lines_.push_back(std::move(line));
-    };
-    std::map<std::pair<Resource, std::uint64_t>, std::vector<std::size_t>> expired;  // facts, by key
-    for (std::size_t i = 0; i < trace_.facts().size(); ++i) {
-      const Fact& fact = trace_.facts()[i];
-      switch (fact.kind) {
-        case FactKind::stopped:
-        case FactKind::suspended:
-          note(fact.at, i, fact.process, pause_note(fact), Need::turn);
-          break;
-        case FactKind::crashed:
-        case FactKind::cancelled:
-        case FactKind::restarted:
-        case FactKind::memory_lost:
-        case FactKind::slow_command_began:
-        case FactKind::key_evicted:
-        case FactKind::key_lost:
-        case FactKind::lease_abandoned:
-        case FactKind::entered_without_lock:
-        case FactKind::extension_failed:
-        case FactKind::store_rejected:
-          note(fact.at, i, fact.process, narrator_.phrase(i), Need::turn);
-          break;
-        case FactKind::job_begun:
-        case FactKind::job_ended:
-          note(fact.at, i, fact.process, narrator_.phrase(i), Need::deed);
-          break;
-        case FactKind::granted:
-          note(fact.at, i, fact.process, fmt::format("acquires {}", trace_.name_of(fact.resource)), Need::grant);
-          break;
-        case FactKind::key_expired:
-          expired[{fact.resource, fact.token}].push_back(i);
-          break;
-        case FactKind::release_started:
-          note(fact.at, i, fact.process, fmt::format("releases {}", trace_.name_of(fact.resource)), Need::grant);
-          break;
-        case FactKind::refused:
-        case FactKind::request_timed_out:
-        case FactKind::connection_failed:
-          // Of several that were asked at once the votes tell it.
-          note(fact.at, i, fact.process, narrator_.phrase(i),
-               fact.peer && is_in_choir_.at(fact.peer.value) ? Need::detail : Need::message);
-          break;
-        case FactKind::resumed:
-        case FactKind::extended:
-        case FactKind::snapshot_saved:
-        case FactKind::data_loaded:
-          note(fact.at, i, fact.process, narrator_.phrase(i), Need::detail);
-          break;
-        default:
-          if (words_of(fact.kind).is_turn) note(fact.at, i, fact.process, narrator_.phrase(i), Need::turn);
-          break;
-      }
+      line.text = (is_one_of_many ? std::string(trace_.name_of(process)) + ": " : "") + label_of(account_, step);
     }
-    for (const auto& [key, facts] : expired) {
-      std::vector<ProcessId> where;
-      for (const std::size_t i : facts) where.push_back(trace_.facts()[i].process);
-      const Fact& first = trace_.facts()[facts.front()];
-      const std::string words = fmt::format("{} has expired", trace_.name_of(key.first));
-      const auto lease = std::find_if(story_.keys.rbegin(), story_.keys.rend(), [&first](const KeyLease& one) {
-        return one.node == first.process && one.resource == first.resource && one.token == first.token &&
-               one.end == KeyLease::End::expired && one.life.end <= first.at;
-      });
-      // At its deadline, whenever the server notices.
-      note(lease == story_.keys.rend() ? first.at : lease->life.end, facts.front(), first.process,
-           facts.size() == 1 ? words : fmt::format("{}, then on {}", words, names_of(trace_, std::span(where).subspan(1))),
-           Need::grant);
-    }
-    for (const ClockStep& step : story_.clock_steps)
-      note(step.at, 0, step.process, fmt::format("{} clock steps by {}", name_of(step.clock), exact_length(step.by)),
-           Need::turn);
-    for (const ClockOffset& offset : story_.clock_offsets)
-      note(offset.at, 0, offset.process,
-           fmt::format("wall clock {} the others by {}", offset.by.count() > 0 ? "ahead of" : "behind",
-                       exact_length(offset.by.count() > 0 ? offset.by : -offset.by)),
-           Need::turn);
-    for (const ClockRate& rate : story_.clock_rates)
-      note(rate.at, 0, rate.process, fmt::format("{} clock {}", name_of(rate.clock), rate_words(rate.ppb)), Need::turn);
-    for (const Cut& cut : story_.cuts) {
-      const std::string links = describe_sides(trace_, cut.links, cut.is_held ? " and " : " from ");
-      note(cut.span.begin, 0, {}, fmt::format("{}: {}", cut.is_held ? "link stalled" : "partitioned", links),
-           Need::turn);
-      if (!cut.lasts)
-        note(cut.span.end, 0, {}, fmt::format("{}: {}", cut.is_held ? "stall ends" : "partition heals", links),
-             Need::turn);
-    }
-    for (const LinkChange& change : story_.link_changes) {
-      const std::string links = describe_sides(trace_, change.links, " and ");
-      note(change.span.begin, 0, {}, fmt::format("{}: {}", describe_change(change), links), Need::turn);
-      if (!change.lasts) note(change.span.end, 0, {}, fmt::format("back to normal: {}", links), Need::detail);
-    }
-  }
-
-  std::string pause_note(const Fact& fact) const {
-    const std::string what = fact.kind == FactKind::stopped ? "paused" : "suspended";
-    for (const Condition& condition : story_.conditions)
-      if (condition.process == fact.process && condition.span.begin == fact.at && !condition.lasts &&
-          condition.kind != Condition::Trouble::crashed)
-        return fmt::format("{} for {}", what, short_length(condition.span.length()));
-    return what;
-  }
-
-  /// "SET file #a3f9 NX PX 10 s: no" without the token, which is new for each try; "if it is #a3f9": "if it is its own".
-  static std::string without_token(const std::string& text) {
-    const std::size_t begin = text.find(" #");
-    if (begin == std::string::npos) return text;
-    const std::size_t end = std::min(text.find_first_of(" :", begin + 2), text.size());
-    const bool is_compared = begin >= 3 && text.compare(begin - 3, 3, " is") == 0;
-    return text.substr(0, begin) + (is_compared ? " its own" : "") + text.substr(end);
   }
 
   /// What a client says again before anything has happened to it is one line with its count.
@@ -413,7 +327,6 @@ class Diagram {
         joined.push_back(std::move(line));
         continue;
       }
-      line.text = without_token(line.text);
       const auto [before, is_new] = said[line.from].try_emplace({line.to, line.text}, joined.size());
       if (is_new) {
         joined.push_back(std::move(line));
@@ -493,13 +406,13 @@ class Diagram {
     }
     if (is_open) out += "  end\n";
   }
-  static std::string tenths(TrueTime at) { return seconds(at.ns(), 1); }
+  static std::string tenths(TrueTime at) { return seconds((at + 50ms).ns(), 1); }
 
   const ExportInput& input_;
   const Trace& trace_;
   const MermaidLimits limits_;
   const Story story_;
-  const Narrator narrator_;
+  const account::Account account_;
   std::vector<bool> is_in_choir_;  // by process
   ProcessId choir_{};              // the first of them stands for all
   std::vector<Line> lines_;

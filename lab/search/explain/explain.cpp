@@ -133,7 +133,7 @@ class FailureExplainer {
     if (is_instant(fault.kind) && fault.by == 0s) return;
 
     std::string subject = fault_subject(fault, index);
-    if (!subject.starts_with("the length")) subject += which;
+    if (fault.kind != FaultKind::slow) subject += which;
     if (fault.by != 0s)
       find_threshold(duration_variable(pointer + "/by", subject, fault.by, {fault.by < 0s ? -1us : 1us}));
     else if (!fault.lasts)

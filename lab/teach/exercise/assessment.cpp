@@ -133,14 +133,16 @@ Judgement feedback(const std::optional<Exercise>& exercise, Json values, Scenari
     return around_conclusion(neutral);  // nobody set a task
   if (!objection.empty())
     return around_conclusion(Result::same, "", " This does not solve the exercise: " + objection + ".");
-  if (!exercise->fault_model.empty() && !exercise->is_fix)
-    return around_conclusion(neutral, "",
-                             fmt::format(" That is the goal. To check that these faults are allowed: {} grade {} FILE",
-                                         program_name(), shell_word(exercise->scenario.file)));
-  if (!exercise->fault_model.empty())
-    return around_conclusion(neutral, "",
-                             fmt::format(" This is one run. To test the exercise's fault model: {} grade {} FILE",
-                                         program_name(), shell_word(exercise->scenario.file)));
+  if (!exercise->fault_model.empty()) {
+    const std::string command = fmt::format("{} grade {} FILE", program_name(), shell_word(exercise->scenario.file));
+    Judgement judgement =
+        around_conclusion(neutral, "",
+                          (exercise->is_fix ? " This is one run. To test the exercise's fault model: "
+                                            : " That is the goal. To check that these faults are allowed: ") +
+                              command);
+    judgement.command = command;
+    return judgement;
+  }
   if (!exercise->is_goal_stated) return by_outcome;
   if (!exercise->is_fix) return around_conclusion(Result::broken, "You have solved the exercise. ");
   return around_conclusion(Result::mended, "You have met the goal in this run. ");

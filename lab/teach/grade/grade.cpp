@@ -75,8 +75,8 @@ Grade grade(const Exercise& exercise, const std::function<Submission()>& read, c
     if (submission.scenario) submission = as_graded(exercise, std::move(submission));
     objection = submission.scenario ? objection_to(exercise, submission.values, *submission.scenario, effort)
                                     : error_of(submission.problem, "this cannot be read");
-    if (!submission.scenario && submission.problem.starts_with("/algorithm/lua"))
-      objection->missed = "the Lua code" + submission.problem.substr(submission.problem.find(' '));
+    if (!submission.scenario && !submission.lua_problem.empty())
+      objection->missed = "the Lua code " + submission.lua_problem;
   } catch (const std::exception& error) {
     const bool is_students = dynamic_cast<const RunError*>(&error) != nullptr;
     objection = error_of(error.what(), is_students ? "the run stops with an error" : "the simulator has failed",

@@ -52,7 +52,9 @@ Submission from_values(const Exercise& exercise, Json values, const std::string&
     for (const char* key : {"expect", "goal", "may_change", "fault_model", "max_faults"}) values.erase(key);
   ReadResult read =
       read_scenario_json(values, fs::path(path).filename().string(), directory_of(exercise.scenario.file));
-  return {std::move(values), std::move(read.scenario), first_problem(read.problems)};
+  const bool is_in_lua = !read.problems.empty() && read.problems.front().pointer == "/algorithm/lua";
+  return {std::move(values), std::move(read.scenario), first_problem(read.problems),
+          is_in_lua ? message_of(read.problems.front()) : ""};
 }
 
 Submission from_view(const Exercise& exercise, const Json& view, const std::string& path) {

@@ -24,7 +24,8 @@ std::vector<SubmissionFile> find_submissions(const std::vector<std::string>& pat
 struct Submission {
   Json values;  ///< of a whole scenario
   std::optional<Scenario> scenario;
-  std::string problem;  ///< why there is no scenario
+  std::string problem;        ///< why there is no scenario
+  std::string lua_problem{};  ///< the same without its place, if that is the Lua lock
 };
 
 /// The edits of a view file or a link are made to the scenario that it carries, or else to the exercise's.

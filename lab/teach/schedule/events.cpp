@@ -204,8 +204,11 @@ std::string Events::sentence_of(const std::vector<Event>& alike) const {
                                 : kind == Event::Kind::loss    ? "is lost"
                                                                : "is sent again";
   if (!trip.is_reply) return fmt::format("{}'s {} to {} {}.", one, label, others, fate);
-  if (!words_of(trip.operation).has_payload || label == "reply")
-    return fmt::format("The reply from {} to {}{} {}.", others, one, label == "reply" ? "" : " (" + label + ')', fate);
+  const exports::Exchange* const exchange = exchange_of(story_, trip);
+  if (exchange != nullptr && reply_label_of(run_, *exchange).empty())
+    return fmt::format("The reply from {} to {} {}.", others, one, fate);
+  if (!words_of(trip.operation).has_payload)
+    return fmt::format("The reply from {} to {} ({}) {}.", others, one, label, fate);
   return fmt::format("The reply {} from {} to {} {}.", label, others, one, fate);
 }
 

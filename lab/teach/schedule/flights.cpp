@@ -114,18 +114,9 @@ std::string label_of(const account::Account& run, const Trip& trip) {
   const exports::Exchange* const exchange = exchange_of(run.story, trip);
   if (exchange == nullptr)
     return trip.resource && name_of(trip.operation) == "stream" ? "replication" : std::string(name_of(trip.operation));
-  if (trip.is_reply) {
-    const account::Entry* const answer = run.answer_to(*exchange);
-    if (run.service.watches.has(trip.operation)) return "notification";
-    return answer == nullptr ||
-                   (answer->changes.empty() && !answer->has_no_result() && !has_plain_command(run, *answer))
-               ? "reply"
-               : reply_label_of(run, *answer);
-  }
-  if (trip.operation == store::op::write_fenced) return fmt::format("write {}, token {}", trip.value, trip.token);
-  if (trip.operation == store::op::write) return fmt::format("write {}", trip.value);
-  if (!words_of(trip.operation).has_payload || trip.value == 0) return std::string(name_of(trip.operation));
-  return command_of(run, {.kind = account::EntryKind::request, .exchange = exchange});
+  if (!trip.is_reply) return account::label_of(run, *exchange);
+  const std::string reply = reply_label_of(run, *exchange);
+  return reply.empty() ? "reply" : reply;
 }
 
 }  // namespace lockstep::schedule

@@ -1,5 +1,6 @@
 #include "sim/services/etcd/payloads.hpp"
 
+#include "sim/kernel/phrases.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::etcd {
@@ -34,8 +35,11 @@ std::string TxnPayload::text() const {
 
 std::string TxnReplyPayload::text() const {
   if (!result) return std::string(text_of(result.error));
-  return (result.reply.succeeded ? "succeeded, revision " : "failed, revision ") +
-         std::to_string(result.reply.revision);
+  std::string line = result.reply.succeeded ? "succeeded" : "failed";
+  for (const ResponseOp& response : result.reply.responses)
+    if (const auto* range = std::get_if<RangeReply>(&response.reply))
+      line += range->kvs.empty() ? ", no key" : ", " + counted(range->kvs.size(), "key");
+  return line + ", revision " + std::to_string(result.reply.revision);
 }
 
 std::string WatchPayload::text() const { return "watch " + keys_text(watch.keys); }

@@ -1,5 +1,6 @@
 #include "sim/services/zookeeper/calls.hpp"
 
+#include <algorithm>
 #include <utility>
 
 #include "sim/services/zookeeper/replies.hpp"
@@ -22,7 +23,18 @@ std::string CallPayload::text() const {
 
 std::string ResultPayload::text() const {
   if (error != Error::ok) return std::string(name_of(error));
-  if (!children.empty()) return std::to_string(children.size()) + (children.size() == 1 ? " child" : " children");
+  constexpr std::size_t names_max = 4, bytes_max = 26, suffix = 11;
+  std::string names;
+  for (std::size_t i = 0; i < std::min(children.size(), names_max); ++i) {
+    const std::string& name = children[i];
+    // A lock sorts its queue by either end of the names.
+    const std::size_t number =
+        std::max(name.find_last_not_of("0123456789") + 1, name.size() - std::min(name.size(), suffix));
+    names += (i > 0 ? ", " : "") +
+             (name.size() <= bytes_max ? name : abbreviated(name, bytes_max - suffix) + name.substr(number));
+  }
+  if (children.size() > names_max) names += " and " + std::to_string(children.size() - names_max) + " more";
+  if (!children.empty()) return names;
   return path.empty() && data.empty() ? "OK" : abbreviated(data + " " + path, 80);
 }
 
