@@ -136,7 +136,9 @@ std::string record_of(const Account& run, ProcessId owner, Resource key) {
   if (key && !run.history.is_lock(key)) return fmt::format("the key \"{}\"", run.trace.key_name(key));
   const std::string text = owner ? fmt::format("{}'s {}", run.trace.name_of(owner), run.record.name)
                                  : fmt::format("the {}", run.record.name);
-  return key && run.story.locks.size() > 1 ? text + (run.has_leader() ? " for " : " ") + quoted(run.trace, key) : text;
+  // A script gives its records names of its own.
+  const bool is_in_queue = run.has_leader() && !run.trace.lua_marks().empty();
+  return key && run.story.locks.size() > 1 ? text + (is_in_queue ? " for " : " ") + quoted(run.trace, key) : text;
 }
 
 bool has_plain_command(const Account& run, const Entry& request) { return !plain_command(run, request).empty(); }

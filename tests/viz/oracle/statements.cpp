@@ -18,7 +18,7 @@ bool reads(const std::string& text, const std::string& pattern, std::smatch& fou
     for (const char c : pattern)
       whole += c == '@'   ? R"(([\w.-]*\w))"
                : c == '&' ? R"(((?:[\w-]+, )*(?:[\w-]+ and )?[\w-]+))"
-               : c == '%' ? R"re((?:key|row|lock|znode|Lease)(?: "([^"]*)")?)re"
+               : c == '%' ? R"re((?:key|row|lock|znode|Lease)(?: (?:for )?"([^"]*)")?)re"
                           : std::string(1, c);
     compiled.emplace(pattern, whole);
   }
