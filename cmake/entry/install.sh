@@ -1,7 +1,7 @@
 # Part of ./lockstep: finds the tools and libraries, and installs those that are missing.
 # shellcheck shell=sh disable=SC2154,SC2034 # the parts of ./lockstep share their variables
 
-packages='cmake ninja-build g++ libboost-graph-dev nlohmann-json3-dev libcli11-dev libfmt-dev libcsv-dev pkg-config liblua5.1-0-dev zlib1g-dev libzip-dev'
+packages='ninja-build libboost-graph-dev nlohmann-json3-dev libcli11-dev libfmt-dev libcsv-dev pkg-config liblua5.1-0-dev zlib1g-dev libzip-dev'
 viewer_packages='libimgui-dev libstb-dev libglfw3-dev libgl-dev libgl1-mesa-dri fonts-inter fonts-jetbrains-mono fonts-dejavu-core'
 test_packages='python3-pytest python3-redis python3-greenlet libegl-dev xvfb xdotool x11-xkb-utils x11-utils openbox'
 windows_packages='g++-mingw-w64-x86-64-posix libz-mingw-w64-dev librsvg2-bin icoutils dpkg-dev bzip2 xz-utils'
@@ -70,12 +70,20 @@ $without_root"
   rm -f "$build/build.ninja" # so that cmake looks for them
 }
 
+# Debian's own are too old. The presets name the least CMake, and CMakeLists.txt checks the compiler.
+need_toolchain() {
+  (use_conda_tools && cd "$root" && cmake --list-presets) >/dev/null 2>&1 ||
+    stop "this needs GCC 16 and CMake 4.4 on PATH, and that CMake is not there.
+conda-forge has both, and all else: conda env create -f environment.yml && conda activate lockstep"
+}
+
 # need_packages [MORE]
 need_packages() {
+  need_toolchain
   if uses_apt; then
     # shellcheck disable=SC2086 # lists of words
     install_missing $packages ${1:-}
-  elif ! has cmake || ! has ninja; then
+  elif ! has ninja; then
     stop "this system has no apt-get. Please install what Debian calls: $packages
 $without_root"
   fi

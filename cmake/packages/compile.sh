@@ -9,6 +9,7 @@ build=build/packages
 prefix=${1:-}
 
 name_missing_packages() {
+  echo "lockstep: compiling needs GCC 16 and CMake 4.4" >&2
   packages=$(sed -n "s/^packages='\(.*\)'/\1/p" cmake/entry/install.sh)
   missing=
   for package in $packages; do

@@ -53,13 +53,20 @@ tool sudo <<'TOOL'
 exec "$@"
 TOOL
 
-# Without apt-get and without cmake: it says what is needed, and stops.
+# With a CMake that is too old for the presets: it says what is needed, and stops.
+echo 'exit 1' | tool cmake
+status 2 entry run
+says err "CMake 4.4"
+says err "environment.yml"
+not_called "cmake --preset"
+build_works
+
+# So it does without apt-get and without ninja.
 mv tools/ninja ninja-hidden
 status 2 entry run
 says err "libboost-graph-dev"
 says err "environment.yml"
 mv ninja-hidden tools/ninja
-build_works
 
 # With apt-get: it names what is missing, installs it, builds, and runs the program with the same arguments.
 tool dpkg-query <<'TOOL'
@@ -170,7 +177,7 @@ status 5 entry list
 tool cmake <<'TOOL'
 echo "[1/2] Building CXX object one.o"
 echo "one.cpp:1: error: expected a semicolon"
-exit 1
+[ "$1" = --list-presets ]
 TOOL
 status 2 entry list
 says err "expected a semicolon"

@@ -41,4 +41,5 @@ says out "breaks an obligation: ownership"
 rm bin/lockstep
 for name in sh dirname readlink mkdir flock rm sed; do ln -s "$(command -v $name)" bin; done
 status 2 env PATH="$PWD/bin" "$(node -p process.execPath)" project/node_modules/.bin/lockstep --version
-says err "apt-get install cmake ninja-build g++"
+says err "GCC 16 and CMake 4.4"
+says err "apt-get install ninja-build"
