@@ -1,9 +1,12 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(lockstep VERSION 0.9.0 LANGUAGES CXX
         DESCRIPTION "A deterministic laboratory for distributed locks")
 
-if(POLICY CMP0167)
-  cmake_policy(SET CMP0167 NEW)  # Boost's own CMake package
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are no modules, and scanning for them rules out unity builds
+# Debian's cross compilers, for Windows and Arm, are older.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16 AND NOT CMAKE_CROSSCOMPILING)
+  message(FATAL_ERROR "Lockstep needs GCC 16, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}.\n"
+                      "conda-forge has it, and all else: conda env create -f environment.yml && conda activate lockstep")
 endif()
 include(GNUInstallDirs)
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/cmake)
@@ -20,7 +23,7 @@ else()
   include(LockstepGui)
 endif()
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/bin)
@@ -30,6 +33,9 @@ add_compile_options(-Wall -Wextra -Wshadow -Wconversion -ffp-contract=off)
 add_compile_options(-Wno-missing-field-initializers)  # designated initialisers leave the rest at their defaults
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
   add_compile_options(-Wno-restrict)  # GCC bug 105651: sees overlaps in std::string that cannot be
+endif()
+if(PROJECT_IS_TOP_LEVEL AND LINUX AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  add_link_options(-static-libstdc++)  # the archive and the packages run where the system's is older than the compiler's
 endif()
 if(PROJECT_IS_TOP_LEVEL)
   set(CMAKE_UNITY_BUILD_BATCH_SIZE 0 CACHE STRING "With CMAKE_UNITY_BUILD: so many sources are compiled as one; 0: a whole library")

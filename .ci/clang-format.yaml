@@ -1,6 +1,6 @@
 # The style of every file that .ci/lint-exempt.txt does not list. Apply it with `.ci/lint --fix`.
 BasedOnStyle: Google
-Standard: c++20
+Standard: Latest
 ColumnLimit: 120
 DerivePointerAlignment: false
 IncludeBlocks: Preserve

@@ -10,7 +10,7 @@ endfunction()
 
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT LOCKSTEP_SANITIZE AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   add_library(lockstep_small_blocks OBJECT main/small_blocks.cpp)
-  target_compile_features(lockstep_small_blocks PRIVATE cxx_std_20)
+  target_compile_features(lockstep_small_blocks PRIVATE cxx_std_23)
   set(allocator lockstep_small_blocks)
 endif()
 

@@ -54,7 +54,7 @@ function(lockstep_unit name level)
   target_include_directories(lockstep_${name} PUBLIC
     $<BUILD_INTERFACE:${PROJECT_SOURCE_DIR}>
     $<INSTALL_INTERFACE:${CMAKE_INSTALL_INCLUDEDIR}/lockstep>)
-  target_compile_features(lockstep_${name} PUBLIC cxx_std_20)
+  target_compile_features(lockstep_${name} PUBLIC cxx_std_23)
   target_link_libraries(lockstep_${name} PUBLIC ${ARGN})
   if(LOCKSTEP_QUICK_BUILD AND name IN_LIST lockstep_quick_units)
     set(level -O1)

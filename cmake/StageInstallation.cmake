@@ -1,6 +1,6 @@
 # Run by cmake --install. Fills STAGING with what is not installed as it lies in SOURCE: the pages, adapted to an
 # installation, among the other data; and the completions and the manual page that PROGRAM prints.
-cmake_policy(VERSION 3.25)
+cmake_policy(VERSION 4.4)
 
 # The page names the installed program, and keeps only the text of a link to a file that is not installed.
 function(lockstep_adapt_page page)

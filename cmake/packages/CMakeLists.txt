@@ -1,5 +1,5 @@
 # What scikit-build-core puts in the wheel; see pyproject.toml.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(lockstep_wheel LANGUAGES NONE)
 
 set(LOCKSTEP_BUILD "" CACHE PATH "A finished build to take the program from, instead of compiling it")

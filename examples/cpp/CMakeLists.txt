@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(my_lock LANGUAGES CXX)
 find_package(lockstep 0.9 REQUIRED)
 find_package(Catch2 3 REQUIRED)

@@ -33,14 +33,14 @@ function(compilers_test name label compiler level)
 endfunction()
 
 compilers_test("the same digests from g++ -O0" "slow;exhaustive" g++ -O0)
-compilers_test("the same digests from clang++ -O0" slow clang++ -O0)
+compilers_test("the same digests from clang++ -O0" slow clang++-22 -O0)
 # The build for browsers is one of an optimising clang++ too, and .ci/web compares its digests.
-compilers_test("the same digests from clang++ -O3" "slow;exhaustive" clang++ -O3)
+compilers_test("the same digests from clang++ -O3" "slow;exhaustive" clang++-22 -O3)
 if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR NOT CMAKE_BUILD_TYPE STREQUAL "Release")
   compilers_test("the same digests from g++ -O3" "slow;exhaustive" g++ -O3)
 endif()
-compilers_test("random input to the viewer under the sanitizers" "slow;exhaustive" clang++ -O1 viewer)
-compilers_test("many random faults under the sanitizers" "slow;exhaustive" clang++ -O0 faults)
+compilers_test("random input to the viewer under the sanitizers" "slow;exhaustive" clang++-22 -O1 viewer)
+compilers_test("many random faults under the sanitizers" "slow;exhaustive" clang++-22 -O0 faults)
 
 set(name "determinism: the same digests on aarch64, under qemu-user")
 add_test(NAME ${name} COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/aarch64_test.sh $<TARGET_FILE:digests> ${PROJECT_SOURCE_DIR})

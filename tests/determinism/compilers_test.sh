@@ -17,7 +17,7 @@ fail() {
 
 command -v "$compiler" >/dev/null || exit 77
 folder=$compiler$level sanitize=OFF
-case ${LOCKSTEP_SANITIZERS:-}:$folder:$what in 1:clang++-O0:* | 1:*:viewer) folder=$folder-sanitized sanitize=ON ;; esac
+case ${LOCKSTEP_SANITIZERS:-}:$folder:$what in 1:clang++*-O0:* | 1:*:viewer) folder=$folder-sanitized sanitize=ON ;; esac
 generator=
 command -v ninja >/dev/null && generator=Ninja
 launcher=
