@@ -34,7 +34,7 @@ jobs:
       # Some tests check that no process is left behind, so orphans must be reaped. A fresh system needs mounts.
       options: --init ${{ (github.event_name == 'schedule' || inputs.exhaustive) && '--privileged' || '' }}
     steps:
-      - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates ccache git procps zstd
+      - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates ccache curl git procps zstd
       - uses: actions/checkout@v6
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/cache@v4
@@ -47,6 +47,16 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
+      - uses: actions/setup-go@v6
+        with:
+          go-version-file: adapters/go/go.mod
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - run: |
+          curl -fsS https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz | tar -xz -C /opt
+          echo /opt/apache-maven-3.10.3/bin >>"$GITHUB_PATH"
       - run: .ci/run ${{ (github.event_name == 'schedule' || inputs.exhaustive) && '--exhaustive' || '' }}
         env:
           HOME: /root # Firefox refuses to run as root in the runner's home folder, which is another user's
@@ -82,7 +92,6 @@ jobs:
       - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v6
       - uses: mamba-org/setup-micromamba@v3
-        if: matrix.name == 'conda'
         with:
           init-shell: none
           micromamba-binary-path: /usr/local/bin/micromamba
@@ -127,6 +136,11 @@ jobs:
     steps:
       - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates git
       - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
+      - run: .ci/toolchain g++ cmake
       - run: ./lockstep windows zip
       - uses: actions/upload-artifact@v4
         with:
@@ -138,13 +152,18 @@ jobs:
     runs-on: ubuntu-latest
     container: debian:12
     steps:
-      - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates ccache git npm patchelf python3-venv zstd
+      - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates ccache git patchelf zstd
       - uses: actions/checkout@v6
       - uses: actions/cache@v4
         with:
           path: /var/cache/ccache
           key: archive-${{ github.sha }}
           restore-keys: archive-
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
+      - run: .ci/toolchain
       - run: ./lockstep --optimised generate man >/dev/null # builds the program alone
       - run: cmake/packages/pack.sh archive build/release
       - run: ./lockstep export overrun --out overrun.png # adds the viewer
@@ -172,7 +191,11 @@ jobs:
         with:
           name: lockstep
       - run: source/.ci/fresh-system here --archive="$(realpath lockstep-*.tar.gz)"
-      - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates npm python3-venv
+      - uses: mamba-org/setup-micromamba@v3
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
+      - run: source/.ci/toolchain python3 node
       - run: python3 -m venv venv && venv/bin/pip install ./*.whl && venv/bin/lockstep run
       - run: npm install ./*.tgz && npx --no lockstep run
 

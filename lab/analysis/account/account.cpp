@@ -1,7 +1,9 @@
 #include "lab/analysis/account/account.hpp"
 
 #include <algorithm>
+#include <functional>
 #include <map>
+#include <memory>
 #include <set>
 #include <tuple>
 
@@ -140,7 +142,9 @@ void Account::index() {
 }
 
 const Entry& Account::entry_of(const Violation& violation) const {
-  // They are in order of time.
+  if (std::less_equal()(violations.data(), &violation) && std::less()(&violation, std::to_address(violations.end())))
+    return *of_violations_[static_cast<std::size_t>(&violation - violations.data())];
+  // A copy. They are in order of time.
   const auto first = std::partition_point(violations.begin(), violations.end(),
                                           [&violation](const Violation& one) { return one.at < violation.at; });
   const auto same = std::find_if(first, violations.end(), [&violation](const Violation& one) {
