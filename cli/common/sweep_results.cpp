@@ -84,12 +84,12 @@ ExitStatus SweepResults::finish(const Console& console) const {
   for (const Row& row : rows_) {
     worst = std::max(worst, row.verdict.result);
     has_error |= !row.problems.empty();
-    suites.push_back({stem_of(row.file),
-                      row.problems.empty()
-                          ? junit_cases(row.verdict, row.command)
-                          : std::vector<junit::Case>{{"is valid", junit::Case::Outcome::error, "the file cannot be run",
-                                                      row.problems, "input"}},
-                      row.file});
+    std::vector<junit::Case> cases;
+    if (row.problems.empty())
+      cases = junit_cases(row.verdict, row.command);
+    else
+      cases.push_back({"is valid", junit::Case::Outcome::error, "the file cannot be run", row.problems, "input"});
+    suites.push_back({stem_of(row.file), std::move(cases), row.file});
   }
   if (!output_.junit.empty())
     if (const std::optional<std::string> wrong =

@@ -87,8 +87,9 @@ class OptionWalk {
     std::string words = pointer.starts_with("/algorithm/") || is_of_nodes ? pointer.substr(name) : pointer.substr(1);
     std::replace(words.begin(), words.end(), '/', '.');
     if (!value.is_object()) words += '=' + (value.is_string() ? value.get<std::string>() : value.dump());
-    list.push_back({"with " + words, is_of_nodes ? on_every_node(scenario_, source_, pointer.substr(name), value)
-                                                 : std::vector<Change>{{pointer, value}}});
+    std::vector<Change> changes = {{pointer, value}};
+    if (is_of_nodes) changes = on_every_node(scenario_, source_, pointer.substr(name), value);
+    list.push_back({"with " + words, std::move(changes)});
     if (const Values& access = scenario_.access; pointer.starts_with("/algorithm/place/")) {
       Json place = Json::object();  // the file may have just a word for it
       writing::write_settings(*access.settings(), access.object(), writing::Write::changes, place);
