@@ -47,18 +47,18 @@ cache_for() {
 
 build_java() {
   cp "$here/java/pom.xml" "$cache" && rm -rf "$cache/lib" &&
-    mvn -B -q -f "$cache/pom.xml" dependency:copy-dependencies -DoutputDirectory=lib &&
-    javac -cp "$cache/lib/*" -d "$cache/classes" "$here"/java/src/*.java &&
+    mvn -B -q -f "$cache/pom.xml" validate dependency:copy-dependencies -DoutputDirectory=lib &&
+    javac --release 25 -cp "$cache/lib/*" -d "$cache/classes" "$here"/java/src/*.java &&
     jar cf "$cache/new.jar" -C "$cache/classes" . && mv "$cache/new.jar" "$cache/workers.jar"
 }
 
 # Usage: java_worker CLASS
 java_worker() {
   cache_for java "$here/java/pom.xml" "$here"/java/src/*.java
-  need java "apt install default-jdk-headless (17 or newer)"
+  need java "install JDK 25 or newer, such as the package openjdk of conda-forge"
   if [ ! -e "$cache/workers.jar" ]; then
-    need javac "apt install default-jdk-headless (17 or newer)"
-    need mvn "apt install maven"
+    need javac "install JDK 25 or newer, such as the package openjdk of conda-forge"
+    need mvn "install Maven 3.10 or newer"
   fi
   once "$cache/workers.jar" "the Java workers" build_java
   [ "$mode" != --build ] || exec echo "$cache"
@@ -72,7 +72,7 @@ build_go() {
 
 go_worker() {
   cache_for go "$here"/go/go.* "$here"/go/*.go
-  [ -e "$cache/worker" ] || need go "install Go 1.26 or newer, such as the package go of conda-forge"
+  [ -e "$cache/worker" ] || need go "install Go 1.27 or newer, such as the package go of conda-forge"
   once "$cache/worker" "the Go worker" build_go
   [ "$mode" != --build ] || exec echo "$cache"
   exec "$cache/worker"

@@ -1,6 +1,6 @@
 module lockstep.invalid/libraries
 
-go 1.26.0
+go 1.27.0
 
 tool lockstep.invalid/lockstep.git/adapters/go/cmd/lockstep-go
 
@@ -11,7 +11,7 @@ require (
 
 require (
 	github.com/tetratelabs/wazero v1.12.0 // indirect
-	golang.org/x/sys v0.50.0 // indirect
+	golang.org/x/sys v0.51.0 // indirect
 )
 
 replace lockstep.invalid/lockstep.git/adapters/go => ../../../adapters/go

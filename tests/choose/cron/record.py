@@ -1,7 +1,7 @@
 """Prints answers.tsv: when generated cron expressions fire, according to other implementations.
 
 These are croniter 8.0.1, Quartz 2.3.2, Celery 5.7 and robfig/cron 3.0.1, which Kubernetes uses.
-Needs croniter and celery from PyPI, Go, and Debian's libquartz2-java and default-jdk-headless.
+Needs croniter and celery from PyPI, Go, a JDK, and Debian's libquartz2-java.
 A line has an expression, its first tick, the number of its first 400 ticks that fall into 2027 and 2028, and their sum.
 Ticks are seconds since 2027 began in the zone's standard time.
 """
