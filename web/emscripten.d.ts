@@ -11,7 +11,7 @@ declare const GL: {
 declare const GLctx: WebGL2RenderingContext;
 declare const Module: Required<import("./site/program").ProgramOptions>;
 
-declare const scheduler: { idleStack: number; waiting: (() => void)[]; port: MessagePort | null };
+declare const slices: { idleStack: number; waiting: (() => void)[]; port: MessagePort | null };
 declare function nextSlice(): Promise<void>;
 
 declare namespace WebAssembly {

@@ -3,7 +3,7 @@ import globals from "globals";
 
 /** What Emscripten defines for its libraries; emscripten.d.ts has the types. */
 const emscripten =
-  "addToLibrary scheduler nextSlice suspendTask stackSave stackRestore wasmTable GL GLctx Module UTF8ToString";
+  "addToLibrary slices nextSlice suspendTask stackSave stackRestore wasmTable GL GLctx Module UTF8ToString";
 
 export default [
   js.configs.recommended,

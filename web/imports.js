@@ -1,7 +1,7 @@
 // The functions of viz/web/browser.hpp, as an Emscripten library. Those that need the page call web/site/viewer.js.
 // Emscripten copies each function's text, and cannot parse a comment among its parameters.
 addToLibrary({
-  $scheduler: {
+  $slices: {
     idleStack: 0,
     /** @type {(() => void)[]} */
     waiting: [],
@@ -10,33 +10,33 @@ addToLibrary({
   },
 
   // Unlike a timer, a message is not delayed, and unlike a promise it lets the browser draw and handle input first.
-  $nextSlice__deps: ["$scheduler"],
+  $nextSlice__deps: ["$slices"],
   $nextSlice: () => {
-    if (scheduler.port === null) {
+    if (slices.port === null) {
       const channel = new MessageChannel();
-      channel.port1.onmessage = () => scheduler.waiting.shift()?.();
-      scheduler.port = channel.port2;
+      channel.port1.onmessage = () => slices.waiting.shift()?.();
+      slices.port = channel.port2;
     }
-    scheduler.port.postMessage(null);
-    return new Promise((resolve) => scheduler.waiting.push(() => resolve(undefined)));
+    slices.port.postMessage(null);
+    return new Promise((resolve) => slices.waiting.push(() => resolve(undefined)));
   },
 
   // Whenever JavaScript runs, the stack pointer is that of the idle main stack.
-  browser_start_task__deps: ["$scheduler", "$nextSlice", "$stackSave", "$stackRestore", "$wasmTable"],
+  browser_start_task__deps: ["$slices", "$nextSlice", "$stackSave", "$stackRestore", "$wasmTable"],
   /** @param {number} entry @param {number} task @param {number} top */
   browser_start_task: async (entry, task, top) => {
     await nextSlice();
     const run = wasmTable.get(entry);
-    scheduler.idleStack = stackSave();
+    slices.idleStack = stackSave();
     stackRestore(top);
     await (WebAssembly.promising ? WebAssembly.promising(run) : run)(task);
-    stackRestore(scheduler.idleStack);
+    stackRestore(slices.idleStack);
   },
 
-  $suspendTask__deps: ["$scheduler", "$nextSlice", "$stackSave", "$stackRestore"],
+  $suspendTask__deps: ["$slices", "$nextSlice", "$stackSave", "$stackRestore"],
   $suspendTask: async () => {
     const own = stackSave();
-    stackRestore(scheduler.idleStack);
+    stackRestore(slices.idleStack);
     await nextSlice();
     stackRestore(own);
   },
