@@ -76,7 +76,6 @@ class StrongRef extends WeakRef {
 function installRandom() {
   const randomUUID = () => uuid(4);
   Math.random = random;
-  if ("randomUUIDv7" in crypto) crypto.randomUUIDv7 = () => uuid(7);
   Object.assign(crypto, {
     randomBytes: withCallback(randomBytes),
     pseudoRandomBytes: withCallback(randomBytes),
@@ -84,6 +83,7 @@ function installRandom() {
     randomInt: withCallback(randomInt),
     randomFillSync,
     randomUUID,
+    randomUUIDv7: () => uuid(7),
   });
   Object.assign(crypto.webcrypto, { getRandomValues: randomFillSync, randomUUID });
   os.hostname = () => running.process.name;

@@ -5,7 +5,7 @@ const { fails, marked, races } = require("./support");
 
 const at = (mark) => marked(__filename, mark);
 
-for (const name of ["ioredis-4", "ioredis-6", "redis-4", "redis-6"]) {
+for (const name of ["ioredis-4", "ioredis-5", "ioredis", "redis-4", "redis-6"]) {
   test(`${name}: queued commands keep their lines, and are waited for`, async (sim) => {
     sim.processes(
       async () => {

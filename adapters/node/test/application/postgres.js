@@ -65,7 +65,7 @@ test("a retry after a lost reply inserts twice", exhaustive, async (sim) => {
 
 test("pg-boss gives a job to one worker", exhaustive, async (sim) => {
   const mail = sim.recorder();
-  const start = () => new (require("pg-boss"))(sim.postgresUrl).start();
+  const start = async () => new (await import("pg-boss")).PgBoss(sim.postgresUrl).start();
   sim.setup(async () => {
     const boss = await start();
     await boss.createQueue("mail");

@@ -90,10 +90,6 @@ async function fetch(input, init) {
 
 function installFetch() {
   globalThis.fetch = fetch;
-  // In older versions of Node.js, response.clone() sends the body through a message port, outside virtual time.
-  globalThis.structuredClone = new Proxy(structuredClone, {
-    apply: (clone, self, args) => (args[1]?.transfer && args[0] instanceof ReadableStream ? args[0] : Reflect.apply(clone, self, args)),
-  });
 }
 
 module.exports = { installFetch };

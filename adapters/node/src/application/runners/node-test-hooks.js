@@ -37,17 +37,16 @@ const hasApplicationTest = (owner) => [...applicationTests].some((test) => isTes
 
 /** @param {Test} test */
 function isLeftOut(test) {
-  if (test.parent) test.applyFilters?.();
+  if (test.parent) test.applyFilters();
   return Boolean(test.parent && (test.skipped || test.filtered));
 }
 
 /** @type {(owner: Test) => import("../isolation/hooks").Audience} */
 function audienceIn(owner) {
-  // Node.js 18 also runs the hooks of a test that is filtered out.
-  if (isTest(owner)) return audienceOf(applicationTests.has(owner) || (owner.skipped && audienceIn(lineageOf(owner).at(-1)) === "application"), false);
+  if (isTest(owner)) return audienceOf(applicationTests.has(owner), false);
   const ordinary = created.filter((test) => isTest(test) && !applicationTests.has(test)).map(lineageOf);
   if (ordinary.some((lineage) => lineage.includes(owner) && !lineage.some(isLeftOut))) servingOrdinary.add(owner);
-  // Node.js 20 also runs the hooks of a suite whose tests are all filtered out.
+  // Node.js also runs the hooks of a suite whose tests are all skipped.
   const isNeedless = !servingOrdinary.has(owner) && (!owner.parent || audienceIn(lineageOf(owner).at(-1)) === "application");
   return audienceOf(hasApplicationTest(owner) || isNeedless, servingOrdinary.has(owner));
 }

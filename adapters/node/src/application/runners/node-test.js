@@ -10,7 +10,7 @@ const { mayRunElsewhere } = require("../replay");
 const { currentSuites, isInOrdinaryTest, mayFail, trackContexts } = require("../test-context");
 const { guardHooks, noteApplicationTest } = require("./node-test-hooks");
 
-/** Since version 24, Node.js passes a test file the defaults of many other flags, which would clutter a suggested command. */
+/** Node.js passes a test file the defaults of many other flags, which would clutter a suggested command. */
 const loaderFlags = /^(-r|-C|--(require|import|conditions|env-file|preserve-symlinks|(experimental-)?(loader|sqlite|\w+-types|(detect|require)-module)))/;
 
 /** @type {Map<object, string>} what keeps each test from passing, whatever becomes of its result in node:test */

@@ -30,7 +30,7 @@ function runsOrdinaryTest(task) {
  * @param {() => void} action
  */
 function weakMapUses(method, action) {
-  /** @type {{map: WeakMap<object, any>, key: any}[]} */
+  /** @type {{map: WeakMap<any, any>, key: any}[]} */
   const uses = [];
   const original = WeakMap.prototype[method];
   WeakMap.prototype[method] = function (/** @type {unknown[]} */ ...args) {
