@@ -17,6 +17,11 @@ build_tests() {
   build_targets "$@" -- $options
 }
 
+need_python() {
+  (use_conda_tools && "$root/cmake/venv.sh" "$root/build/venv/quick" "$root/tests/requirements.txt") ||
+    stop "the tests need Python 3.15, and the packages of tests/requirements.txt from PyPI"
+}
+
 # run_tests [--all] [NAME [CASE] | ARGUMENT OF CTEST...]
 run_tests() {
   all='' excludes='' previous=''
@@ -38,6 +43,7 @@ $names"
       cd "$build/tests" && exec "$build/bin/$program" "$@"
       ;;
   esac
+  need_python
   if [ -n "$all" ]; then
     build_tests all lockstep
   else
@@ -54,6 +60,7 @@ $names"
     [ -n "$excludes" ] || set -- -LE '^long$' "$@"
   fi
   use_conda_tools
+  export PATH="$root/build/venv/quick/bin:$PATH"
   # One more than there are processors: some tests mostly wait.
   exec ctest --test-dir "$build" -j "$(($(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN) + 1))" --no-tests=error --output-on-failure "$@"
 }

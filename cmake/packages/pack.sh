@@ -2,10 +2,10 @@
 # Usage: cmake/packages/pack.sh FOLDER [BUILD]
 #
 # Puts a manylinux wheel and an npm package in FOLDER, each with its adapter and the program. That is compiled, or taken
-# from a finished BUILD. Needs Debian or Ubuntu, python3-venv and npm.
+# from a finished BUILD. Needs Debian or Ubuntu, Python 3.15 and Node.js 26.
 set -eu
 case $#:${1:-} in [12]:[!-]*) ;; *) echo "usage: cmake/packages/pack.sh FOLDER [BUILD]" >&2 && exit 2 ;; esac
-command -v npm >/dev/null || { echo "npm is missing. On Debian or Ubuntu: apt-get install npm" >&2 && exit 2; }
+command -v npm >/dev/null || { echo "npm is missing. It comes with Node.js 26" >&2 && exit 2; }
 here=$(dirname "$(readlink -f "$0")")
 root=${here%/cmake/packages}
 "$here/tools.sh"

@@ -2,17 +2,12 @@
 # shellcheck disable=SC2034
 node_examples=$source_folder/examples/node
 python_examples=$source_folder/examples/python
-python=${LOCKSTEP_TEST_PYTHON:-/usr/bin/python3}
+python=$source_folder/build/venv/quick/bin/python3
 export PYTHONPATH="$source_folder/adapters/python" PYTHONDONTWRITEBYTECODE=1
 
 needs_node() { command -v node >/dev/null && [ -d "$node_examples/node_modules/ioredis" ] || exit 77; }
 needs_python() { "$python" -c 'import greenlet, redis' 2>/dev/null || exit 77; }
-needs_newest_redis_py() {
-  [ -d "$source_folder/build/python/redis/redis" ] || exit 77
-  PYTHONPATH=$PYTHONPATH:$source_folder/build/python/redis
-}
 needs_go() {
-  PATH=$source_folder/build/go/bin:$PATH
   (cd "$source_folder/examples/go" && GOTOOLCHAIN=local GOPROXY=off go list -deps ./... tool) >/dev/null 2>&1 || exit 77
 }
 not_under_sanitizers() { case "${CXXFLAGS:-}" in *sanitize*) exit 77 ;; esac; }
@@ -106,9 +101,9 @@ needs_pytest() {
   pytest="$python -m pytest -p lockstep_pytest.plugin -p no:cacheprovider"
 }
 
-# needs_runtime oldest|newest: as needs_pytest, with that Python and the packages of tests/application/requirements.txt.
-needs_runtime() {
-  python=$source_folder/build/runtimes/python-$1/bin/python
+# As needs_pytest, with the packages of tests/application/requirements.txt.
+needs_packages() {
+  python=$source_folder/build/venv/long/bin/python3
   needs_pytest
   export PYTEST_DISABLE_PLUGIN_AUTOLOAD=1
   unset PYTHONDONTWRITEBYTECODE
@@ -116,16 +111,13 @@ needs_runtime() {
 }
 
 needs_postgres() {
-  newest_postgres=$source_folder/build/runtimes/postgres-newest/bin
+  newest_postgres=$source_folder/build/postgres/bin
   ls /usr/lib/postgresql/*/bin/initdb "$newest_postgres/initdb" >/dev/null 2>&1 || exit 77
 }
 
 # enter_node_project NAME: a copy of that folder of adapters/node/test, with the adapter and the three runners.
 enter_node_project() {
   export LOCKSTEP_PROGRAM="$lockstep" LOCKSTEP_JOBS=1 NO_COLOR=1
-  runtimes=$source_folder/build/runtimes
-  # Vitest needs Node.js 20.19.
-  node -e 'assert(process.features.require_module)' 2>/dev/null || PATH=$runtimes/node-newest/bin:$PATH
   rm -rf project
   ln -sfn "$node_examples/node_modules" node_modules
   cp -R "$source_folder/adapters/node/test/$1" project
@@ -135,6 +127,13 @@ enter_node_project() {
   mkdir -p node_modules/lockstep-adapter
   for name in package.json src test.js; do cp -R "$source_folder/adapters/node/$name" node_modules/lockstep-adapter; done
   PATH=$node_examples/node_modules/.bin:$PATH
+}
+
+# Makes ./node_modules, with the ioredis that the releases in tests/released had pinned and saved their failures with.
+link_packages_of_releases() {
+  mkdir node_modules
+  ln -s "$node_examples"/node_modules/* node_modules/
+  ln -sfn "$node_examples/node_modules/ioredis-5" node_modules/ioredis
 }
 
 # tutorial_block LANGUAGE N [PAGE]: by default of the tutorial on application tests.

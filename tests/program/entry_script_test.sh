@@ -1,12 +1,13 @@
 # The script ./lockstep, in a copy of the tree's outline, with every tool it calls replaced by one that only notes
 # how it was called. So nothing is installed, built or asked of the network.
 . "$(dirname "$0")/support.sh"
-rm -rf tree tools calls installed catch2 pytest environment
+rm -rf tree tools calls installed catch2 xdotool environment
 unset LOCKSTEP_QUICK CONDA_PREFIX
 export STATE="$PWD"
-mkdir -p tree/sim tree/extras tree/cmake tools
+mkdir -p tree/sim tree/extras tree/cmake tree/tests tools
 cp "$source_folder/lockstep" tree/lockstep
-cp -R "$source_folder/cmake/bookworm-backports.awk" "$source_folder/cmake/entry" tree/cmake/
+cp -R "$source_folder/cmake/bookworm-backports.awk" "$source_folder/cmake/entry" "$source_folder/cmake/venv.sh" tree/cmake/
+echo pytest==1 >tree/tests/requirements.txt
 touch tree/CMakeLists.txt tree/CMakePresets.json tree/sim/one.cpp
 
 # tool NAME: a command that notes its arguments in ./calls and then does what standard input says.
@@ -48,6 +49,7 @@ TOOL
 tool ninja </dev/null
 tool ctest <<'TOOL'
 echo "quick: ${LOCKSTEP_QUICK:-0}"
+command -v python3
 TOOL
 tool sudo <<'TOOL'
 exec "$@"
@@ -73,15 +75,14 @@ tool dpkg-query <<'TOOL'
 cd "$STATE"
 case $* in
   *libfmt-dev*) [ -e installed ] && echo installed || { echo "not here" >&2; exit 1; } ;;
-  *python3-pytest*) [ -e pytest ] && echo installed ;;
   *libcatch2-dev*) cat catch2 2>/dev/null ;;
-  *xdotool*) [ -e pytest ] && echo installed ;;
+  *xdotool*) [ -e xdotool ] && echo installed ;;
   *) echo installed ;;
 esac
 TOOL
 tool apt-get <<'TOOL'
 cd "$STATE"
-case $* in *install*libfmt-dev*) : >installed ;; *install*python3-pytest*) : >pytest ;; esac
+case $* in *install*libfmt-dev*) : >installed ;; *install*xdotool*) : >xdotool ;; esac
 TOOL
 forget
 status 5 entry run "two words" --seed 7
@@ -90,7 +91,7 @@ says err "missing packages: libfmt-dev"
 called "apt-get -q install -y --no-install-recommends libfmt-dev"
 called "cmake --preset quick -DLOCKSTEP_TESTS=OFF"
 called "--target lockstep-plain"
-[ ! -e pytest ] || fail "only the tests need pytest"
+[ ! -e xdotool ] && [ ! -e tree/build/venv ] || fail "only the tests need xdotool and Python"
 [ "$(readlink tree/build/bin)" = quick/bin ] || fail "build/bin does not lead to quick/bin"
 
 # The second time there is nothing to do, and nothing is said.
@@ -206,8 +207,26 @@ printf 'lockstep: building %s/3 after %s min\n' 1 1 2 2 3 3 | diff - progress ||
 ln -sf "$(command -v timeout)" tools/timeout
 build_works
 
-# The tests need pytest, and Catch2 3: here the release has it. They include the viewer.
+# The tests need Python 3.15, which here is not python3. If pip fails, the next call tries again.
 rm -r tree/build
+forget
+echo 'exit 1' | tool python3
+status 2 entry test
+says err "Python 3.15 on PATH"
+not_called "cmake --preset"
+tool python3.15 <<'TOOL'
+case $1:$2 in
+  -c:*) echo "$0" ;;
+  -m:venv) mkdir -p "$4/bin" && ln -sf "$0" "$4/bin/python3" ;;
+  -m:pip) [ ! -e "$STATE/tree/no-index" ] ;;
+esac
+TOOL
+touch tree/no-index
+status 2 entry test
+says err PyPI
+rm tree/no-index
+
+# They need Catch2 3: here the release has it. They include the viewer.
 forget
 tool dpkg <<'TOOL'
 [ "${2%%.*}" -ge 3 ]
@@ -216,7 +235,8 @@ tool apt-cache <<'TOOL'
 printf 'libcatch2-dev:\n  Candidate: 3.4.0-1\n'
 TOOL
 status 0 entry test -R redlock
-called "apt-get -q install -y --no-install-recommends python3-pytest"
+called "--requirement $(readlink -f tree)/tests/requirements.txt"
+called "apt-get -q install -y --no-install-recommends xdotool"
 says err "Catch2 3"
 called "apt-get -q install -y --no-install-recommends libcatch2-dev"
 called "cmake --preset quick -DLOCKSTEP_TESTS=ON -DLOCKSTEP_GUI=ON"
@@ -226,6 +246,7 @@ called "--target quick-tests lockstep"
 called '--no-tests=error --output-on-failure -LE ^long$ -R redlock'
 says err "--all adds the long ones"
 says out "quick: 1"
+says out build/venv/quick/bin/python3
 
 # --all, wherever it stands, builds everything and leaves nothing out.
 forget
@@ -245,9 +266,15 @@ echo 3.7.1-0.4 >catch2
 status 0 entry test
 not_called "apt-get"
 not_called "cmake --preset"
+not_called python3
+
+# Other pins are installed.
+echo pytest==2 >tree/tests/requirements.txt
+status 0 entry test
+called "-m pip install"
 
 # One test program is built alone.
-mkdir -p tree/tests tree/build/quick/tests
+mkdir -p tree/build/quick/tests
 cp "$source_folder/tests/CMakeLists.txt" tree/tests/
 status 5 entry test algorithms "redlock*"
 says out "test-algorithms: redlock*"

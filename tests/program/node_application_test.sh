@@ -41,10 +41,8 @@ for files in "" "findings.js test/billing.test.js"; do
   says out "charging a"
   ! grep -q "nothing was replayed" out || fail "another file failed the replay: $(cat out)"
 done
-if node --experimental-websocket -e WebSocket 2>/dev/null; then
-  status 0 node --experimental-websocket debug.js test/billing.test.js src/billing.js 9 order
-  says out "order is a"
-fi
+status 0 node debug.js test/billing.test.js src/billing.js 9 order
+says out "order is a"
 sed -i 's/billed once/charged once/' test/billing.test.js
 status 1 node_test test/billing.test.js
 says out "there is no test"
@@ -68,6 +66,13 @@ status 1 env EXCUSE=todo-no-verdict node --test excuses.js
 says out "not an expected failure"
 status 0 env EXCUSE=todo-failure node --test --test-reporter=tap excuses.js
 says out "not ok 1 - fails # TODO"
+rm -f attempts.json
+for flag in --test-isolation=none --test-rerun-failures=attempts.json --test-rerun-failures=attempts.json; do
+  status 1 env EXCUSE=none node --test "$flag" excuses.js
+  says out "exited with code 3"
+done
+status 1 env EXCUSE=expectFailure node --test excuses.js
+says out "not an expected failure"
 
 status 1 node_test mistakes.js
 says out "# pass 0"

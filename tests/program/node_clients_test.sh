@@ -8,10 +8,8 @@ echo '{"type": "commonjs"}' >package.json
 cp "$node_examples"/libraries/*-recipe.js .
 
 two_workers 1 '{"name": "set-token", "ttl": "1s", "retry_delay": "300ms"}' >calm.json
-for version in 4 6; do
-  runs_cleanly calm.json "node ioredis-recipe.js ioredis-$version"
-  runs_cleanly calm.json "node node-redis-recipe.js redis-$version"
-done
+for client in ioredis-4 ioredis-5 ioredis; do runs_cleanly calm.json "node ioredis-recipe.js $client"; done
+for client in redis-4 redis-6; do runs_cleanly calm.json "node node-redis-recipe.js $client"; done
 one_digest "node node-redis-recipe.js redis-6" 10
 
 # nanoid is an ES module with a pool of random bytes.

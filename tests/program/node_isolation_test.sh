@@ -81,9 +81,6 @@ echo 'const redis = new (require("ioredis"))(process.env.COUNTED_REDIS_URL); aft
 echo 'require("lockstep-adapter/test").test("application", require("./support").body);' >late.test.js
 passes jest --runInBand late.test.js --setupFilesAfterEnv ./late.js
 says out "a real connection was opened before"
-for runtime in ${LOCKSTEP_EXHAUSTIVE:+oldest newest}; do
-  (PATH=$runtimes/node-$runtime/bin:$PATH && isolates "node --test" --test-name-pattern t.after)
-done
 
 # Only the runner's own import of a native driver connects, and that gets a warning.
 step "${CXX:-c++}" -shared -fPIC -o addon.node addon.cpp

@@ -57,4 +57,3 @@ for run in node ${LOCKSTEP_EXHAUSTIVE:+"vitest run --no-cache --globals" "jest -
 done
 
 step node exports.js
-[ ! -x "$runtimes/node-newest/bin/node" ] || step "$runtimes/node-newest/bin/node" exports.js

@@ -5,8 +5,6 @@
 needs_node
 not_under_sanitizers
 export LOCKSTEP_PROGRAM="$lockstep" LOCKSTEP_JOBS=1 NO_COLOR=1
-# Vitest needs Node.js 20.19.
-node -e 'assert(process.features.require_module)' 2>/dev/null || PATH=$source_folder/build/runtimes/node-newest/bin:$PATH
 rm -rf project
 ln -sfn "$node_examples/node_modules" node_modules
 cp -R "$source_folder/adapters/node/test/runners" project

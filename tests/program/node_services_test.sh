@@ -5,7 +5,6 @@ needs_node
 not_under_sanitizers
 export LOCKSTEP_PROGRAM="$lockstep" LOCKSTEP_JOBS=1 NO_COLOR=1
 unset DATABASE_URL
-runtimes=$source_folder/build/runtimes
 rm -rf project
 mkdir project
 ln -sfn "$node_examples/node_modules" node_modules
@@ -20,9 +19,7 @@ says out "# pass 2"
 says out "SQL is used in the test's body"
 says out "a real connection is used in the test's body"
 
-if [ -n "${LOCKSTEP_EXHAUSTIVE:-}" ]; then
-  for runtime in oldest newest; do status 0 "$runtimes/node-$runtime/bin/node" --test http.js postgres.js idioms.js; done
-else
+if [ -z "${LOCKSTEP_EXHAUSTIVE:-}" ]; then
   sed -i 's/explore({ faults: "[^"]*"/&, ...(version === "fixed" \&\& { faults: "", maxRuns: 5, caveats: ["untried_races"] })/' test/*
 fi
 
@@ -32,8 +29,6 @@ says out "not ok 1 - broken"
 says out "110 !== 120"
 says out "wallet.js:8"
 
-# Vitest needs Node.js 20.19.
-node -e 'assert(process.features.require_module)' 2>/dev/null || PATH=$runtimes/node-newest/bin:$PATH
 status 1 ../node_modules/.bin/vitest run --no-cache test/billing.test.ts
 says out "1 failed | 1 passed"
 says err "broken: an order is charged once"

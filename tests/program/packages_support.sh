@@ -16,9 +16,11 @@ commit_sources() {
   step git -C repository -c user.name=test -c user.email=test@example.invalid commit -m sources
 }
 
-# pip_install WHEEL: into a new ./venv.
+# pip_install WHEEL: into a new ./venv, which also sees the packages of $python.
 pip_install() {
-  step "$python" -m venv --clear --without-pip --system-site-packages venv
+  step "$python" -m venv --clear --without-pip venv
+  site='import site; print(site.getsitepackages()[0])'
+  "$python" -c "$site" >"$(venv/bin/python -c "$site")/tests.pth"
   step venv/bin/python -m pip install --no-index "$1"
 }
 

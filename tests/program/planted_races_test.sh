@@ -2,7 +2,7 @@
 # shellcheck disable=SC2086 # $pytest is a command
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
-needs_runtime newest
+needs_packages
 needs_postgres
 rm -rf .lockstep
 step env LOCKSTEP_PLANTED="$(seq 0 17)" $pytest "$source_folder/tests/application/services/test_planted_races.py"

@@ -2,7 +2,7 @@
 # shellcheck disable=SC2086 # $pytest is a command
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
-needs_runtime oldest
+needs_packages
 needs_postgres
 rm -rf .lockstep
 status 1 $pytest -p pytest_django.plugin -rfp "$python_examples/postgres"

@@ -5,16 +5,14 @@
 cp "$source_folder"/tests/application/bystanders/*.py .
 printf '[pytest]\nlog_file = results/run.log\n' >pytest.ini
 
-for runtime in oldest newest; do
-  needs_runtime $runtime
-  rm -rf results without
-  step $pytest test_bystanders.py -k 'not simulated'
-  mv results without
-  says without/fixture/rmtree/tests.txt before
-  step $pytest test_bystanders.py
-  diff -r without results >&2 || fail "the application test has changed other results"
-  says written.txt simulated
-done
+needs_packages
+rm -rf results without
+step $pytest test_bystanders.py -k 'not simulated'
+mv results without
+says without/fixture/rmtree/tests.txt before
+step $pytest test_bystanders.py
+diff -r without results >&2 || fail "the application test has changed other results"
+says written.txt simulated
 
 rm conftest.py
 cat >test_covered.py <<'TEST'

@@ -2,7 +2,7 @@
 # shellcheck disable=SC2086 # $pytest is a command
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
-needs_runtime newest
+needs_packages
 needs_postgres
 rm -rf .lockstep store migrated.txt digests.txt
 cp -R "$python_examples/postgres/store" "$python_examples/postgres/pytest.ini" .
@@ -31,8 +31,6 @@ status 1 $pytest -p pytest_django.plugin -k first --reuse-db
 says out "rejected the recorded SQL"
 migrates 1 -k first --reuse-db
 
-needs_runtime oldest
-migrates 1
 sed -i 's/"Product"/"Missing"/' store/migrations/0002_data.py
 status 1 $pytest -p pytest_django.plugin -k first
 says out "LookupError: App 'store' doesn't have a 'Missing' model"

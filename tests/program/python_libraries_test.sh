@@ -6,8 +6,6 @@ command -v redis-server >/dev/null || exit 77
 cp "$source_folder"/tests/application/packages/*.py .
 echo '[pytest]' >pytest.ini
 
-for runtime in oldest newest; do
-  needs_runtime $runtime
-  step "$python" outside.py
-  step $pytest test_packages.py
-done
+needs_packages
+step "$python" outside.py
+step $pytest test_packages.py

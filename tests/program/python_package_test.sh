@@ -1,8 +1,8 @@
 # The adapter for Python installs from a wheel and from a git URL, and the example for pytest fails with the explanation.
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
-needs_python
-"$python" -c 'import setuptools, pip, pytest, wheel' 2>/dev/null && command -v git >/dev/null || exit 77
+python=$source_folder/build/venv/long/bin/python3
+"$python" -c 'import setuptools, pip, pytest' 2>/dev/null && command -v git >/dev/null || exit 77
 
 rm -rf repository wheels from-wheel from-git example
 mkdir -p repository/adapters/python example

@@ -11,17 +11,15 @@ plant() { rm -rf data searching && "$python" changes.py; }
 selection="not rare"
 [ -z "${LOCKSTEP_EXHAUSTIVE:-}" ] || selection=""
 
-for runtime in newest ${LOCKSTEP_EXHAUSTIVE:+oldest}; do
-  needs_runtime $runtime
-  plant
-  status 0 env ORDINARY=1 $pytest -k "$selection"
-  describe_files >expected
-  plant
-  status 1 $pytest -k "$selection"
-  describe_files | diff expected - >&2 || fail "application tests leave other files than ordinary ones: $(cat out)"
-  for text in "1 passed" "a child process is not allowed" "lacks this use of JSON.GET" "only a private copy of"; do
-    says out "$text"
-  done
+needs_packages
+plant
+status 0 env ORDINARY=1 $pytest -k "$selection"
+describe_files >expected
+plant
+status 1 $pytest -k "$selection"
+describe_files | diff expected - >&2 || fail "application tests leave other files than ordinary ones: $(cat out)"
+for text in "1 passed" "a child process is not allowed" "lacks this use of JSON.GET" "only a private copy of"; do
+  says out "$text"
 done
 
 # Around ordinary tests, these fixtures leave all as it was.

@@ -3,7 +3,7 @@
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
 . "$here/counting_servers.sh"
-needs_runtime newest
+needs_packages
 start_counting_servers
 rm -rf .lockstep ./*.py
 cp "$source_folder"/tests/application/real_servers/*.py .

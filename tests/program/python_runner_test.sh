@@ -2,7 +2,7 @@
 # shellcheck disable=SC2086 # $pytest is a command
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
-needs_runtime newest
+needs_packages
 rm -rf .lockstep
 cp "$source_folder"/tests/application/runner/*.py "$source_folder"/tests/application/site-packages/*.py .
 mkdir -p site-packages

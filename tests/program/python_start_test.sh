@@ -2,7 +2,7 @@
 # shellcheck disable=SC2086 # $pytest is a command
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
-needs_runtime newest
+needs_packages
 rm -rf .lockstep ./*.py once index
 printf '[pytest]\npythonpath = site-packages\n' >pytest.ini
 

@@ -3,7 +3,6 @@
 . "$here/adapters_support.sh"
 needs_python
 not_under_sanitizers
-needs_newest_redis_py # the version that the port models: Debian's has no timeout and no retries
 
 two_workers 1 '{"name": "redis-py-lock", "ttl": "1s", "retry_delay": "2s"}' >one-node.json
 same_causes one-node.json default 7 "$python '$python_examples/redis_py_lock.py'"

@@ -22,8 +22,7 @@ for release in $(releases_with applications); do
     says out "The final check fails after a crash"
 
     cd "$work/$release" || exit
-    mkdir node_modules
-    ln -s "$node_examples"/node_modules/* node_modules/
+    link_packages_of_releases
     ln -sfn "$adapters/node" node_modules/lockstep-adapter
     cd examples/node/application || exit
     for saved in "$(echo "$work/$release"/failures/node/*.json)" ""; do

@@ -5,8 +5,7 @@ needs_node
 
 for release in $(releases_with adapters); do
   enter "$release"
-  mkdir node_modules
-  ln -s "$node_examples"/node_modules/* node_modules/
+  link_packages_of_releases
   ln -sfn ../adapters/node node_modules/lockstep-adapter
   status 0 node -p 'require.resolve("lockstep-adapter", { paths: ["examples/node"] })'
   says out "$release/adapters/node/"

@@ -2,7 +2,7 @@
 # shellcheck disable=SC2086 # $pytest is a command
 . "$(dirname "$0")/released_support.sh"
 . "$here/adapters_support.sh"
-needs_runtime oldest
+needs_packages
 needs_node
 needs_postgres
 not_under_sanitizers
@@ -23,8 +23,7 @@ for release in $(releases_with services); do
     status 0 "$lockstep" export "$saved" --format svg
     shows_both_services
   done
-  mkdir node_modules
-  ln -s "$node_examples"/node_modules/* node_modules/
+  link_packages_of_releases
   for adapters in "$source_folder/adapters" "$PWD/adapters"; do
     export PYTHONPATH="$adapters/python"
     ln -sfn "$adapters/node" node_modules/lockstep-adapter

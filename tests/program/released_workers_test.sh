@@ -5,7 +5,7 @@
 . "$here/confirm_support.sh"
 not_under_sanitizers
 needs_python
-PATH=$source_folder/build/go/bin:$PATH
+PATH=${python%/*}:$PATH
 
 has_java() { command -v javac >/dev/null && command -v mvn >/dev/null; }
 can_run() {

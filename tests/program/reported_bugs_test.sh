@@ -2,9 +2,8 @@
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
 needs_node
-needs_runtime oldest
+needs_pytest
 needs_postgres
 not_under_sanitizers
-[ -x "$source_folder/build/runtimes/node-newest/bin/node" ] || exit 77
 
 "$python" "$source_folder/tests/corpus/run.py" --work .

@@ -94,7 +94,7 @@ if [ -d adapters/python/lockstep_pytest ]; then
   ln -sfn ../adapters/node node_modules/lockstep-adapter
   cp test_keys.py examples/python/application
   export LOCKSTEP_PROGRAM="$bin/lockstep" PYTHONPATH="$work/adapters/python"
-  (cd examples/python/application && ! /usr/bin/python3 -m pytest -p lockstep_pytest.plugin -k 'billed and broken or keys')
+  (cd examples/python/application && ! python3 -m pytest -p lockstep_pytest.plugin -k 'billed and broken or keys')
   (cd examples/node/application && ! node --test --test-name-pattern=broken test/billing.test.js)
   for language in python node; do
     mkdir "failures/$language"
@@ -106,7 +106,7 @@ fi
 # Failures with the optional fields.
 if git -C "$here/../.." merge-base --is-ancestor ebdd6373 "$release"; then
   mkdir fields
-  /usr/bin/python3 -m pytest -p lockstep_pytest.plugin test_fields.py || [ $? -eq 1 ]
+  python3 -m pytest -p lockstep_pytest.plugin test_fields.py || [ $? -eq 1 ]
   mv .lockstep/*.json fields
   pack fields
 fi
@@ -114,7 +114,7 @@ fi
 # Failures with SQL and HTTP.
 if [ -d adapters/node/src/application/postgres ]; then
   mkdir services
-  PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 "$here/../../build/runtimes/python-oldest/bin/python" -m pytest \
+  PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 "$here/../../build/venv/long/bin/python3" -m pytest \
     -p lockstep_pytest.plugin test_charge.py || [ $? -eq 1 ]
   mv .lockstep/*.json services/python.json
   node --test charge.test.js || [ $? -eq 1 ]

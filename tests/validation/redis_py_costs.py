@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Compares the simulated costs of redis-py's Lock with those on a real Redis. Run it on an idle machine.
 
 usage: redis_py_costs.py LOCKSTEP [SECONDS]
@@ -18,7 +18,7 @@ import threading
 import time
 from pathlib import Path
 
-import redis  # type: ignore[import]
+import redis
 
 CLIENTS = 8
 GROUPS = 6  # independent runs, each in a process and on a lock of its own

@@ -49,7 +49,7 @@ class Loop(BaseSelectorEventLoop):
     def _write_to_self(self) -> None:
         self._waiter.interrupt()
 
-    def add_signal_handler(self, sig: int, callback: Any, *args: Any) -> None:
+    def add_signal_handler[*Ts](self, sig: int, callback: Callable[[*Ts], object], *args: *Ts) -> None:
         signal.signal(sig, lambda *_: self.call_soon_threadsafe(callback, *args))
 
     def remove_signal_handler(self, sig: int) -> bool:
@@ -94,7 +94,7 @@ class Loop(BaseSelectorEventLoop):
 
 
 with warnings.catch_warnings():
-    warnings.simplefilter("ignore", DeprecationWarning)  # since Python 3.14, but asyncio itself has no other hook
+    warnings.simplefilter("ignore", DeprecationWarning)  # asyncio has no other hook
     _DefaultPolicy: Any = asyncio.DefaultEventLoopPolicy
 
 

@@ -58,8 +58,7 @@ class Memory:
             region.write(initial)
         if is_stale:
             # Regions of one object change each other's probes.
-            touched = [region for region, _, _ in changes] + self._still.touched()
-            changed = {real_id(probe) for region in touched for probe in region.probes}
+            changed = {real_id(probe) for region, _, _ in changes for probe in region.probes}
             still: list[Region] = []
             for region in suspects:
                 (still if changed.isdisjoint(map(real_id, region.probes)) else self._changing).append(region)

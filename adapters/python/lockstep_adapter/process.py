@@ -16,7 +16,7 @@ from .errors import REDIS_ONLY, fail, refuse, report_background_error
 try:
     from greenlet import GreenletExit, getcurrent, greenlet
 except ImportError:
-    fail("lockstep_adapter needs greenlet: apt-get install python3-greenlet, or pip install greenlet")
+    fail("lockstep_adapter needs greenlet: pip install greenlet")
 
 if TYPE_CHECKING:
     from .sockets import VirtualSocket

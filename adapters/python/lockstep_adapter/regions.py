@@ -2,7 +2,6 @@
 
 import gc
 import marshal
-import sys
 from _random import Random
 from collections import OrderedDict, deque
 from contextlib import suppress
@@ -192,6 +191,6 @@ def regions_of(target: Any) -> Iterator[Region]:
         with suppress(AttributeError):
             attributes = object.__getattribute__(target, "__dict__")
             if type(attributes) is dict:
-                # Since Python 3.13 an instance may hold the values of its dictionary.
-                is_inline = sys.version_info >= (3, 13) and kind.__dictoffset__ < 0
+                # An instance may hold the values of its dictionary.
+                is_inline = kind.__dictoffset__ < 0
                 yield Table(attributes, target) if is_inline else Table(attributes)

@@ -31,7 +31,7 @@ def _start(self: Any) -> None:
     def run() -> None:
         process.thread = self._ident
         try:
-            context = getattr(self, "_context", None)  # Thread(context=...), since Python 3.14
+            context = self._context  # Thread(context=...)
             self.run() if context is None else context.run(self.run)
         except BaseException as error:
             if not process.has_ended:

@@ -34,7 +34,8 @@ def _parameters(request: tuple[Any, ...]) -> object:
 def _response(result: Any) -> tuple[int, bytes, dict[str, str]]:
     if isinstance(result, int) and not isinstance(result, bool):
         result = (result, {})
-    status, body, given = (*result, {})[:3] if isinstance(result, tuple) else (200, result, {})
+    parts: tuple[Any, ...] = (*result, {}) if isinstance(result, tuple) else (200, result, {})
+    status, body, given = parts[:3]
     if not isinstance(status, int) or not 200 <= status <= 599:
         raise ValueError(f"{status!r} is no status")
     if isinstance(body, (str, bytes)):

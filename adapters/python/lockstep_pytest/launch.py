@@ -1,7 +1,5 @@
 """Has Lockstep start child.py for one test."""
 
-from __future__ import annotations
-
 import fcntl
 import json
 import os

@@ -4,8 +4,6 @@ A profile function sees the calls of drivers, so this also covers native ones, a
 Those stay intact for the ordinary tests.
 """
 
-from __future__ import annotations
-
 import gc
 import socket
 import sys
@@ -76,7 +74,5 @@ def call_offline(function: Callable[[], object], attempts: list[str]) -> object:
         del _attempts[threading.get_ident()]
         if sys.getprofile() is _profile:  # or else the function has started or stopped a profiler
             sys.setprofile(profiler if callable(profiler) else None)
-            if hasattr(profiler, "enable"):  # cProfile, before Python 3.12
-                profiler.enable()
         if collects:
             gc.enable()

@@ -4,8 +4,6 @@ The test's own backup will not do: it may be in memory, or in a temporary folder
 The index is on disk, so that the user's pytest can restore the files if the test's process dies.
 """
 
-from __future__ import annotations
-
 import filecmp
 import json
 import os

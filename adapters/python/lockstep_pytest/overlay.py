@@ -1,10 +1,8 @@
 """Leads Python's file functions to the files of the setup (setup_files.py) or of a process (private_files.py)."""
 
 import builtins
-import glob
 import io
 import os
-import pathlib
 import re
 import sys
 import tempfile
@@ -51,9 +49,6 @@ def _rebind(functions: list[_Redirected]) -> None:
     for method in vars(getattr(tempfile, "_TemporaryFileCloser")).values():
         if getattr(method, "__defaults__", None):
             method.__defaults__ = tuple(map(new, method.__defaults__))
-    for name in ("lstat", "scandir"):  # Python 3.13
-        if real := getattr(globber := getattr(glob, "_StringGlobber", None), name, None):
-            setattr(globber, name, staticmethod(new(real)))
 
 
 class Overlay:
@@ -67,8 +62,6 @@ class Overlay:
             able.update([function for name, function in functions.items() if getattr(os, name) in able])
         vars(os).update(functions)
         vars(builtins)["open"] = vars(io)["open"] = functions["open"] = _Redirected(self, open)
-        if accessor := getattr(pathlib, "_normal_accessor", None):  # Python 3.10
-            vars(accessor).update(functions)
         _rebind([*functions.values(), vars(os)["open"]])
 
     @contextmanager

@@ -1,7 +1,5 @@
 """The hooks in the user's own pytest."""
 
-from __future__ import annotations  # it is also loaded by a pytest that is too old for these types
-
 import os
 import re
 import unittest

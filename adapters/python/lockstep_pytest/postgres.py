@@ -1,7 +1,5 @@
 """What drivers need to use the test's PostgreSQL."""
 
-from __future__ import annotations
-
 import os
 import sys
 from importlib.util import find_spec

@@ -4,8 +4,6 @@ Fixtures and the hooks of setup, call and teardown run in the simulation. Those 
 pytest_runtest_logreport, must run here, where the session's results are. Installed plugins are left alone.
 """
 
-from __future__ import annotations
-
 import inspect
 from functools import partial, wraps
 from pathlib import Path

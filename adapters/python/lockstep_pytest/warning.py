@@ -1,7 +1,5 @@
 """Warnings in the user's own pytest."""
 
-from __future__ import annotations
-
 import warnings
 
 import pytest

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Enacts generated fault schedules on real Redis servers, and prints each with its outcomes as a line of JSON.
 
 It needs root, for network namespaces. tests/scenario/recovery_test.cpp compares them with the simulator's.

@@ -1,5 +1,5 @@
 """Ships each order in a stream, as a consumer of the group "shipping"."""
-from typing import Callable, Iterator
+from typing import Any, Callable, Iterator
 
 from redis import Redis
 
@@ -7,7 +7,8 @@ from redis import Redis
 def orders(redis: Redis) -> Iterator[tuple[str, str]]:
     """First those that this consumer left unacknowledged before a restart, then the new ones."""
     for start in ("0", ">"):
-        for _, entries in redis.xreadgroup("shipping", "shipper", {"events": start}):
+        streams: Any = redis.xreadgroup("shipping", "shipper", {"events": start})
+        for _, entries in streams:
             for entry_id, fields in entries:
                 yield entry_id, fields["order"]
 
