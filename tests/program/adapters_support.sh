@@ -129,6 +129,13 @@ enter_node_project() {
   PATH=$node_examples/node_modules/.bin:$PATH
 }
 
+# The adapters of earlier releases patch the runtimes of their time, and fail on today's. This puts those first on PATH.
+needs_released_runtimes() {
+  python=$source_folder/build/released/bin/python3
+  needs_pytest
+  PATH=${python%/*}:$PATH
+}
+
 # Makes ./node_modules, with the ioredis that the releases in tests/released had pinned and saved their failures with.
 link_packages_of_releases() {
   mkdir node_modules

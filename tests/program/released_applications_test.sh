@@ -8,28 +8,32 @@ needs_node
 not_under_sanitizers
 export LOCKSTEP_JOBS=1
 
-for release in $(releases_with applications); do
-  for adapters in "$source_folder/adapters" "$work/$release/adapters"; do
-    enter "$release"
-    PYTHONPATH=$adapters/python
-    cp test_keys.py examples/python/application
-    cd "$work/$release/examples/python/application" || exit
-    for saved in "$work/$release"/failures/python/*.json; do
-      status 1 $pytest "--lockstep-replay=$saved"
-      says out "Replay    pytest --lockstep-replay="
-    done
-    status 1 $pytest -k 'billed and broken'
-    says out "The final check fails after a crash"
-
-    cd "$work/$release" || exit
-    link_packages_of_releases
-    ln -sfn "$adapters/node" node_modules/lockstep-adapter
-    cd examples/node/application || exit
-    for saved in "$(echo "$work/$release"/failures/node/*.json)" ""; do
-      status 1 env LOCKSTEP_REPLAY="$saved" node --test --test-name-pattern=broken test/billing.test.js
-      says out "The final check fails after a crash"
-    done
+# finds_and_replays: the tests of $release, with $adapters.
+finds_and_replays() {
+  enter "$release"
+  PYTHONPATH=$adapters/python
+  cp test_keys.py examples/python/application
+  cd "$work/$release/examples/python/application" || exit
+  for saved in "$work/$release"/failures/python/*.json; do
+    status 1 $pytest "--lockstep-replay=$saved"
+    says out "Replay    pytest --lockstep-replay="
   done
+  status 1 $pytest -k 'billed and broken'
+  says out "The final check fails after a crash"
+
+  cd "$work/$release" || exit
+  link_packages_of_releases
+  ln -sfn "$adapters/node" node_modules/lockstep-adapter
+  cd examples/node/application || exit
+  for saved in "$(echo "$work/$release"/failures/node/*.json)" ""; do
+    status 1 env LOCKSTEP_REPLAY="$saved" node --test --test-name-pattern=broken test/billing.test.js
+    says out "The final check fails after a crash"
+  done
+}
+
+for release in $(releases_with applications); do
+  adapters=$source_folder/adapters
+  finds_and_replays
 done
 
 PYTHONPATH=$source_folder/adapters/python
@@ -39,4 +43,10 @@ for release in $(releases_with fields); do
     status 1 $pytest --rootdir . "--lockstep-replay=$saved"
     says out "Replay    pytest --lockstep-replay="
   done
+done
+
+needs_released_runtimes
+for release in $(releases_with applications); do
+  adapters=$work/$release/adapters
+  finds_and_replays
 done

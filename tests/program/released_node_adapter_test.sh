@@ -1,6 +1,7 @@
 # The adapter for Node.js as it was released still drives a lock.
 . "$(dirname "$0")/released_support.sh"
 . "$here/adapters_support.sh"
+needs_released_runtimes
 needs_node
 
 for release in $(releases_with adapters); do

@@ -1,7 +1,7 @@
 # The adapter for Python as it was released still drives a lock.
 . "$(dirname "$0")/released_support.sh"
 . "$here/adapters_support.sh"
-needs_python
+needs_released_runtimes
 
 for release in $(releases_with adapters); do
   enter "$release"

@@ -4,8 +4,7 @@
 . "$here/adapters_support.sh"
 . "$here/confirm_support.sh"
 not_under_sanitizers
-needs_python
-PATH=${python%/*}:$PATH
+needs_released_runtimes
 
 has_java() { command -v javac >/dev/null && command -v mvn >/dev/null; }
 can_run() {
