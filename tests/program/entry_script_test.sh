@@ -91,7 +91,7 @@ says err "missing packages: libfmt-dev"
 called "apt-get -q install -y --no-install-recommends libfmt-dev"
 called "cmake --preset quick -DLOCKSTEP_TESTS=OFF"
 called "--target lockstep-plain"
-[ ! -e xdotool ] && [ ! -e tree/build/venv ] || fail "only the tests need xdotool and Python"
+for made in xdotool tree/build/venv; do [ ! -e $made ] || fail "only the tests need $made"; done
 [ "$(readlink tree/build/bin)" = quick/bin ] || fail "build/bin does not lead to quick/bin"
 
 # The second time there is nothing to do, and nothing is said.
