@@ -80,5 +80,5 @@ test("pg-boss gives a job to one worker", exhaustive, async (sim) => {
   }
   sim.processes(worker, { count: 2 });
   sim.atEnd(async () => assert.deepEqual(await mail.calls(), ["ada"]));
-  await sim.explore({ faults: "", maxRuns: 10 });
+  await sim.explore({ faults: "", maxRuns: 250, budget: "5min" });
 });
