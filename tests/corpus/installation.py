@@ -1,8 +1,8 @@
 """Installs the pinned packages, once for each set of pins, and says how to run a test with them."""
 import hashlib
-import os
 import shutil
 import subprocess
+import sys
 from collections.abc import Callable
 from pathlib import Path
 
@@ -10,7 +10,6 @@ from cases import Search
 
 CORPUS = Path(__file__).resolve().parent
 SOURCE = CORPUS.parent.parent
-RUNTIMES = SOURCE / "build/runtimes"
 PIP_INSTALL = ["-m", "pip", "install", "--quiet", "--disable-pip-version-check", "--no-deps"]
 
 Command = tuple[list[str], dict[str, str]]  # with its further environment variables
@@ -39,7 +38,7 @@ def _pytest(search: Search, test: Path, packages: Path) -> Command:
     requirements = CORPUS / "python/requirements.txt"
 
     def install_requirements(folder: Path) -> None:
-        subprocess.check_call([RUNTIMES / "python-oldest/bin/python", "-m", "venv", folder])
+        subprocess.check_call([sys.executable, "-m", "venv", folder])
         subprocess.check_call([folder / "bin/python", *PIP_INSTALL, "-r", requirements])
 
     python = _installed(packages / f"python-{_digest(requirements)}", install_requirements) / "bin/python"
@@ -54,13 +53,11 @@ def _pytest(search: Search, test: Path, packages: Path) -> Command:
 
 
 def _node_test(search: Search, test: Path, packages: Path) -> Command:
-    path = f"{RUNTIMES / 'node-newest/bin'}:{os.environ['PATH']}"
-
     def install(folder: Path) -> None:
         for name in ("package.json", "package-lock.json", ".npmrc"):
             shutil.copy(CORPUS / "node" / name, folder)
         subprocess.check_call(["npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"],
-                              cwd=folder, env={**os.environ, "PATH": path})
+                              cwd=folder)
 
     project = _installed(packages / f"node-{_digest(CORPUS / 'node/package-lock.json')}", install)
     adapter = project / "node_modules/lockstep-adapter"
@@ -68,5 +65,5 @@ def _node_test(search: Search, test: Path, packages: Path) -> Command:
     adapter.symlink_to(SOURCE / "adapters/node")
     shutil.copy(project / "package.json", test.parent)
     (test.parent / "node_modules").symlink_to(project / "node_modules")
-    return ["node", "--test", test.name], {"PATH": path, "RELEASE": f"{search.package}-{search.version}",
+    return ["node", "--test", test.name], {"RELEASE": f"{search.package}-{search.version}",
                                            "REVERSED": "1" if search.is_reversed else ""}

@@ -1,11 +1,19 @@
 """https://github.com/sibson/redbeat/issues/127"""
+import sys
 from contextlib import suppress
+from types import ModuleType
 
+import celery.utils.time
+import pytz
 from celery import Celery
 from celery.beat import Service
 from lockstep_pytest import Simulation
-from redbeat import RedBeatScheduler
 from redis.exceptions import LockNotOwnedError
+
+# These releases of RedBeat import two helpers of Celery 4, whose metadata pip rejects.
+celery.utils.time.FixedOffset = pytz.FixedOffset
+vars(sys.modules.setdefault("celery.five", ModuleType("celery.five"))).update(values=dict.values)
+from redbeat import RedBeatScheduler  # noqa: E402
 
 
 def test_a_scheduler_renews_only_its_own_lock(sim: Simulation) -> None:
