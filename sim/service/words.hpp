@@ -141,6 +141,7 @@ struct ServiceWords {
   OperationSet lookups{};                 ///< they only read the record of a lock
   OperationSet counters{};                ///< their reply is a number that they have drawn
   OperationSet confirmations{};           ///< their reply says whether enough replicas have the record
+  bool blocks = true;                     ///< false: no other request than a watch waits for a lock's record
   Operation revoke = no_operation;        ///< it deletes the keys of the lease that is its token
 };
 

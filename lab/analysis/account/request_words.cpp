@@ -46,6 +46,15 @@ std::string error_words(const Entry& request) {
                                      : fmt::format("fails with an error ({})", name_of(error));
 }
 
+/// Its server ends the record in the instant in which the request has made it, as when the connection was closed.
+bool is_gone_at_once(const Account& run, const Entry& request) {
+  const auto instant = during(run.of_lock(request.lock), {request.at, request.at});
+  const auto last = std::find_if(instant.rbegin(), instant.rend(), [&request](const Entry* one) {
+    return one->server == request.server && one->subject == request.subject && !one->changes.empty();
+  });
+  return last != instant.rend() && (*last)->kind == EntryKind::change && (*last)->changes.front().ends_key();
+}
+
 std::string change_words(const Account& run, const Part& part, const KeyChange& change) {
   const Entry& request = *part.entry;
   const bool is_lock = change.key == request.lock;
@@ -65,6 +74,9 @@ std::string change_words(const Account& run, const Part& part, const KeyChange& 
   if (change.kind == Change::overwritten && !change.owner && is_lock && !run.is_scripted(request))
     return "updates " + record;
   std::string text = say(change.kind == Change::created ? words.creates : words.overwrites, record).words;
+  if (is_lock && !part.varies && part.places.size() == 1 && change.ttl.value_or(1s) > 0ns &&
+      is_gone_at_once(run, request))
+    return text + ", which is gone at once";
   if (!change.ttl && change.left) return text + ", which removes its TTL";
   if (!change.ttl)
     return is_lock && run.service.expiry == RecordExpiry::removed && run.trace.observed().key_ttls

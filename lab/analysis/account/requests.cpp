@@ -178,7 +178,8 @@ class RequestReader {
     if (replied - fact.at <= prompt_reply_max || (!request.resource && !words_of(request.operation).has_payload))
       return;
     Entry& entry = add(*exchange, EntryKind::request, Answer::waits);
-    entry.found = owner_on(fact.process, entry.lock);
+    if (run_.service.blocks || run_.service.watches.has(request.operation))
+      entry.found = owner_on(fact.process, entry.lock);
   }
 
   void take_reply(const Fact& reply) {

@@ -195,9 +195,19 @@ class StepJoiner {
              : before.kind == EntryKind::server_event && before.peer == entry.subject))
       return last_;
     if (entry.kind == EntryKind::change || entry.kind == EntryKind::late_copy) {
+      // The joined step is told at its end, so it must not pass what has befallen one of its servers since.
+      std::vector<ProcessId> passed;
       for (std::size_t i = steps_.size(); i-- > 0 && entry.at - steps_[i].entries.front()->at <= blink;) {
         const Entry& other = steps_[i].last();
-        if (other.subject == entry.subject && other.server != entry.server && is_alike(run_, entry, other)) return i;
+        if (other.subject == entry.subject && other.server != entry.server && is_alike(run_, entry, other))
+          return std::any_of(
+                     steps_[i].entries.begin(), steps_[i].entries.end(),
+                     [&](const Entry* one) { return std::count(passed.begin(), passed.end(), one->server) > 0; })
+                     ? steps_.size()
+                     : i;
+        for (const Entry* const one : steps_[i].entries)
+          if (one->kind == EntryKind::crash || (one->is_request() && !one->changes.empty()))
+            passed.push_back(one->is_request() ? one->server : one->subject);
         if (!other.changes.empty() && other.kind != EntryKind::change && other.server == entry.server) break;
       }
       return steps_.size();

@@ -77,6 +77,7 @@ constexpr RecordWords records[] = {{.name = "znode",
 }  // namespace
 
 constexpr ServiceWords words{.operations = operations, .facts = facts, .node = "ZooKeeper",
-                             .expiry = RecordExpiry::by_leader, .records = records, .watches = {op::watch_node}};
+                             .expiry = RecordExpiry::by_leader, .records = records, .watches = {op::watch_node},
+                             .blocks = false};
 
 }  // namespace lockstep::zookeeper

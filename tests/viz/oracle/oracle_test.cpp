@@ -341,7 +341,8 @@ class Comparison {
                    (truth.role != "candidate" || row[3].text.starts_with(std::to_string(truth.votes) + " of")));
       }
       const auto leaders = std::count_if(all.begin(), all.end(), [](auto& one) { return one.role == "leader"; });
-      if (!truth.role.empty() && (truth.role != "leader" || leaders > 1)) continue;
+      const bool is_deposed = std::any_of(all.begin(), all.end(), [&](auto& one) { return one.term > truth.term; });
+      if (!truth.role.empty() && (truth.role != "leader" || leaders > 1 || is_deposed)) continue;
       for (const TrueRecord& record : truth.records) {
         if (table.title != "Queue of " + name(record.lock) || record.queue.empty()) continue;
         bool is_same = table.rows.size() == std::min<std::size_t>(record.queue.size(), 30);

@@ -86,6 +86,9 @@ class Reader {
       if (fact.kind == FactKind::message_delivered) arrived.insert(fact.message);
       if (fact.kind == FactKind::request_timed_out) given_up.insert(fact.message);
     }
+    // A client that was paused finds several replies, and reads only as many as it needs.
+    for (const Fact& fact : trace_.facts().subspan(grant))
+      if (fact.kind == FactKind::message_ignored && fact.process == call.process) given_up.insert(fact.message);
     const auto count = std::count_if(requests.begin(), requests.end(), [&](const auto& one) {
       return sent.contains(one.second) && arrived.contains(one.second) && !given_up.contains(one.second);
     });
