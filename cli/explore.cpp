@@ -25,6 +25,7 @@
 #include "lab/scenario/format/write.hpp"
 #include "lab/scenario/program_name.hpp"
 #include "lab/search/explore/budget.hpp"
+#include "lab/search/explore/margins.hpp"
 #include "lab/search/explore/report.hpp"
 #include "lab/sweep/ranks/ranks.hpp"
 #include "lab/sweep/report/program_version.hpp"
@@ -241,6 +242,7 @@ class ExploreCommand {
       for (const explore::Finding& finding : replay.findings) result.add(finding);
     search.options.required_faults = options_.required_faults;
     search.options.counts_own_only = options_.counts_own_only;
+    explore::look_beyond_bounds(result, search.scenario, search.options, [this] { return context_.is_interrupted(); });
     explore::finish(result, search.scenario, search.options);
     const explore::Report report{search, replays_, arguments_.out, seconds_until_stop_, context_.is_interrupted()};
     for (const explore::Finding& finding : result.findings) save(report.file_of(finding), finding.scenario, search);

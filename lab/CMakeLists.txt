@@ -34,7 +34,7 @@ lockstep_library(experiment OPTIMISE -Og PARTS sweep/engine sweep/experiment rep
                  HOT -O2 sweep/engine/question.cpp sweep/engine/run_measures.cpp sweep/engine/tally.cpp
                          sweep/engine/cost_tally.cpp
                  LINKS lockstep_report lockstep_picture)
-lockstep_library(search OPTIMISE -Og PARTS search/explain search/matrix HOT -O1 search/explore search/shrink
+lockstep_library(search OPTIMISE -Og PARTS search/explain search/matrix HOT -O1 search/explore search/shrink search/tighten
                  LINKS lockstep_experiment)
 lockstep_library(sweep OPTIMISE -Og PARTS sweep/report sweep/ranks LINKS lockstep_experiment)
 

@@ -8,6 +8,7 @@
 #include "lab/report/text_page.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/search/explain/explain.hpp"
+#include "lab/search/explore/margins.hpp"
 #include "lab/search/explore/report.hpp"
 
 namespace lockstep {
@@ -70,7 +71,10 @@ ExploreResult Simulation::explore(const ExploreSettings& settings) const {
     return is_cancelled() ||
            std::chrono::duration<double>(stopwatch.seconds()) >= settings.budget.value_or(Duration::max());
   };
+  search.options.finishes = false;
   search.result = explore::search(search.scenario, search.options);
+  explore::look_beyond_bounds(search.result, search.scenario, search.options, is_cancelled);
+  explore::finish(search.result, search.scenario, search.options);
   const explore::Result& found = search.result;
   if (found.menu.empty())
     throw InputError("faults: none of these fits the scenario: " + explore::menu_text(search.options.menu));

@@ -118,6 +118,7 @@ Run simulate(const Scenario& scenario, const RunOptions& options, bool has_user_
       return true;
     });
   }
+  if (options.watcher != nullptr) world.simulator().watch(*options.watcher);
   if (options.defers_digest) world.trace().defer_digest();
   if (options.records_details) world.recorder().switch_details_on();
   const TrueTime last(options.until ? std::min(*options.until, scenario.duration) : scenario.duration);

@@ -22,6 +22,8 @@
 
 namespace lockstep {
 
+class EventWatcher;
+
 namespace cost {
 struct Query;
 struct Costs;
@@ -57,6 +59,7 @@ struct RunOptions {
   /// A run ends where its trace does, at traced_length(). With this it goes on, and gives Run::costs. Not owned.
   const cost::Query* costs = nullptr;
   std::function<void(TrueTime)> untraced_progress{};  ///< is told now and then how far that part has got
+  EventWatcher* watcher = nullptr;                    ///< not owned. Needs: `oracle`
 };
 
 /// A run that grew beyond the limits, though the estimate of its scenario was below. What it says names the scenario, and

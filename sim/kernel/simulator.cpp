@@ -1,6 +1,7 @@
 #include "sim/kernel/simulator.hpp"
 
 #include "sim/kernel/assert.hpp"
+#include "sim/kernel/event_watcher.hpp"
 #include "sim/kernel/ties.hpp"
 
 namespace lockstep {
@@ -82,6 +83,23 @@ bool Simulator::step(TrueTime end) {
 }
 
 [[gnu::noinline]] void Simulator::post(TrueTime at, EventKind kind, std::uint32_t handle) {
+  if (watcher_ != nullptr) [[unlikely]] return post_watched(at, kind, handle);
+  queue_.push(at, sequence_++, kind, handle);
+}
+
+void Simulator::watch(EventWatcher& watcher) {
+  SIM_ASSERT(ties_ != nullptr, "only where the order is a choice does every timeout pass through post()");
+  watcher_ = &watcher;
+}
+
+void Simulator::post_watched(TrueTime at, EventKind kind, std::uint32_t handle) {
+  const EventQueue::Event event(std::uint32_t{kind} << EventQueue::handle_bits | handle);
+  WatchedEvent posted{at, kind, handle, subject_of(event)};
+  if (kind == wake_kind) {
+    const Wait& wait = waits_[handle];
+    posted.timer = {{handle, wait.generation}, wait.deadline - wait.waiter->strand_->clock_now()};
+  }
+  watcher_->posted(posted);
   queue_.push(at, sequence_++, kind, handle);
 }
 
@@ -118,6 +136,8 @@ bool Simulator::run_one_by_rank() {
   std::pop_heap(instant_.begin(), instant_.end());
   const EventQueue::Event event = instant_.back().event;
   instant_.pop_back();
+  if (watcher_ != nullptr && (event.kind() != wake_kind || !is_stale(waits_[event.handle()])))
+    watcher_->begins({now_, static_cast<EventKind>(event.kind()), event.handle(), subject_of(event)}, *this);
   run(event);
   return true;
 }

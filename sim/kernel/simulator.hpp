@@ -25,6 +25,8 @@ struct WaitRef {
   std::uint32_t generation = 0;
 };
 
+class EventWatcher;
+
 class Simulator {
  public:
   using Handler = void (*)(void* self, std::uint32_t handle);
@@ -47,6 +49,9 @@ class Simulator {
 
   /// From now on `ties` says in which order events of one instant run. Before the first event; not owned.
   void choose_order(Ties& ties) { ties_ = &ties; }
+
+  /// From now on `watcher` hears of each event that is posted or run. Not owned. Needs: choose_order().
+  void watch(EventWatcher& watcher);
 
   /// Makes room for so many coroutines that wait at once.
   void expect_waits(std::size_t count) { waits_.reserve(waits_.size() + count); }
@@ -177,6 +182,7 @@ class Simulator {
   bool run_one_by_rank();
   void gather_instant(TrueTime at);
   Subject subject_of(EventQueue::Event event) const;
+  [[gnu::cold, gnu::noinline]] void post_watched(TrueTime at, EventKind kind, std::uint32_t handle);
   bool is_stale(const Wait& wait) const { return wait.waiter == nullptr || wait.due != now_; }
   void run(EventQueue::Event event);
   void set_limit(EventQueue::Key limit) {
@@ -209,6 +215,7 @@ class Simulator {
   std::uint64_t bound_ = 0;  // the time of the lesser of next_timeout_ and limit_: what the loop has to look at
   std::uint64_t sequence_ = 0;
   std::uint64_t popped_ = 0;
+  EventWatcher* watcher_ = nullptr;
   std::vector<Wait> waits_;
   std::uint32_t free_waits_ = Waiter::nowhere;  // the first of a list
   bool stopping_ = false;

@@ -23,7 +23,9 @@
 #include "lab/scenario/format/write.hpp"
 #include "lab/scenario/program_name.hpp"
 #include "lab/scenario/variation.hpp"
+#include "lab/search/tighten/words.hpp"
 #include "sim/check/words.hpp"
+#include "sim/kernel/duration_text.hpp"
 #include "sim/kernel/phrases.hpp"
 
 namespace lockstep::explore {
@@ -60,8 +62,9 @@ std::vector<std::string> injected_text(const Scenario& found, const Scenario& sc
   std::vector<std::string> lines = fault_texts(found);
   lines.erase(lines.begin(), lines.begin() + std::min(std::ssize(lines), std::ssize(scenario.faults)));
   for (std::size_t i = scenario.choices.size(); i < found.choices.size(); ++i)
-    lines.push_back(fmt::format("event {} of {} goes last among simultaneous ones", found.choices[i].ordinal,
-                                found.choices[i].stream));
+    if (is_order(found.choices[i]))
+      lines.push_back(fmt::format("event {} of {} goes last among simultaneous ones", found.choices[i].ordinal,
+                                  found.choices[i].stream));
   if (lines.empty()) lines.emplace_back(found.faults.empty() ? "none" : "only the scenario's own");
   return lines;
 }
@@ -155,6 +158,18 @@ std::string stop_text(bool is_interrupted) {
                         : "The time budget ended the search, so its runs depend on the machine's speed.";
 }
 
+/// "Nothing found with drift up to 0.4 %. The nearest failure is at 0.5026 %: two holders."
+std::string margin_text(const Margin& margin) {
+  const std::string reason = margin.least.is_solved ? reason_text(margin.least, margin.fault)
+                                                    : "That is by bisection at one timing, so another may fail sooner.";
+  return fmt::format("Nothing found with {} up to {}. The nearest failure found is at {}: {}.{}{}",
+                     margin.is_drift ? "drift" : "a " + margin.fault + " of",
+                     margin.is_drift ? tightening::amount_text(margin.bound, true)
+                                     : duration_text(std::chrono::microseconds(margin.bound), DurationStyle::exact),
+                     tightening::amount_text(margin.least.value, margin.is_drift), title_of(margin.check),
+                     reason.empty() ? "" : " ", reason);
+}
+
 /// The headline, and the warnings about it.
 std::vector<std::string> opening_of(const Exploration& search, const analysis::Verdict& verdict, bool is_interrupted,
                                     double seconds) {
@@ -165,6 +180,7 @@ std::vector<std::string> opening_of(const Exploration& search, const analysis::V
   else if (search.result.is_cut_short)
     lines.push_back(stop_text(is_interrupted));
   for (const std::string& warning : search.result.warnings) lines.push_back("Warning: " + warning);
+  for (const Margin& margin : search.result.margins) lines.push_back(margin_text(margin));
   return lines;
 }
 
@@ -493,9 +509,16 @@ std::string Report::json_lines() const {
 
 std::string Report::json_line_of_pass() const {
   const Result& result = search.result;
-  if (!result.longest_free_wait || result.own_failures() > 0) return "";
-  return compact_text({{"excuses", result.excuses}, {"longest_free_wait_ns", result.longest_free_wait->count()}}) +
-         "\n";
+  Json line = Json::object();
+  if (result.longest_free_wait && result.own_failures() == 0)
+    line = {{"excuses", result.excuses}, {"longest_free_wait_ns", result.longest_free_wait->count()}};
+  for (const Margin& margin : result.margins)
+    line["margins"].push_back(
+        {{"fault", margin.fault},
+         {"check", name_of(margin.check)},
+         {margin.is_drift ? "fails_ppm" : "fails_ns", margin.least.value * (margin.is_drift ? 1 : 1000)},
+         {"solved", margin.least.is_solved}});
+  return line.empty() ? "" : compact_text(line) + "\n";
 }
 
 std::string Report::incidents_text() const {

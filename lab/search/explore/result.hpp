@@ -12,6 +12,8 @@
 #include "lab/analysis/failure.hpp"
 #include "lab/analysis/observations.hpp"
 #include "lab/search/explore/menu.hpp"
+#include "lab/search/tighten/tighten.hpp"
+#include "sim/kernel/ties.hpp"
 
 namespace lockstep::explore {
 
@@ -64,6 +66,15 @@ struct Incident {
   std::vector<std::int64_t> size;
 };
 
+/// The nearest failure beyond one of the user's bounds.
+struct Margin {
+  std::string fault;  ///< as the menu calls it
+  bool is_drift = false;
+  tightening::Amount bound = 0;
+  Check check{};
+  tightening::Tightened least;
+};
+
 /// The runs with a given number of faults. Each extends a parent: a run with one fault fewer and no violation.
 struct Coverage {
   static constexpr std::uint64_t whole = 1'000'000;
@@ -108,6 +119,7 @@ struct Result {
   bool is_cut_short = false;
   /// The best of all runs, for each of the scenario's faults. Empty in journals before 0.9.0.
   std::vector<Firing> firings{};
+  std::vector<Margin> margins{};  ///< see margins.hpp; they are found after the shards are merged
 
   /// Of the suite, that the finding comes from; nullptr: the scenario's own.
   const analysis::Program* program_of(const Finding& finding) const;
@@ -135,6 +147,9 @@ struct Result {
 /// Faults that a search has injected are named so, with a number.
 inline constexpr std::string_view injected_prefix = "injected-";
 inline bool is_injected(const FaultSpec& fault) { return fault.name.starts_with(injected_prefix); }
+
+/// Its other choices are draws, which cost no fault.
+inline bool is_order(const Choice& choice) { return choice.stream.starts_with(Ties::prefix); }
 
 /// "No violation with one fault from this menu: complete, 8 212 runs. Pairs: 31 %, 90 417 runs."
 std::string coverage_text(const Result& result);

@@ -351,6 +351,13 @@ std::vector<Scenario> Retiming::rivals_for(const Scenario& scenario, const Run& 
   return variants;
 }
 
+void Retiming::give_ranges(tightening::BoundQuestion& question) const {
+  for (std::size_t i = 0; i < is_movable_.size(); ++i)
+    if (is_movable_[i]) question.starts[base_.clients[i].name] = {starts_.min, starts_.max};
+  for (const Link& link : links_)
+    question.delays[{base_.clients[link.client].name, link.server}] = {link.delay.min, link.delay.max};
+}
+
 bool Retiming::admits(const Scenario& scenario) const {
   for (std::size_t i = 0; i < std::min(scenario.clients.size(), base_.clients.size()); ++i) {
     const Distribution& start = scenario.clients[i].starts;

@@ -10,6 +10,7 @@
 #include "lab/search/explore/draws.hpp"
 #include "lab/search/explore/menu.hpp"
 #include "lab/search/explore/timing.hpp"
+#include "lab/search/tighten/question.hpp"
 
 namespace lockstep::explore {
 
@@ -50,6 +51,8 @@ class Retiming {
 
   /// Whether its starts and delays are within the ranges.
   bool admits(const Scenario& scenario) const;
+  /// Sets `starts` and `delays`.
+  void give_ranges(tightening::BoundQuestion& question) const;
 
  private:
   struct Link {

@@ -8,7 +8,9 @@
 #include "lab/input/problem.hpp"
 #include "lab/input/typed_values.hpp"
 #include "lab/input/units.hpp"
+#include "lab/search/explore/result.hpp"
 #include "lab/search/shrink/edits.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::explore {
 namespace {
@@ -68,6 +70,10 @@ std::vector<std::string> timing_changes(const Scenario& changed, const Scenario&
     if (link.one_way_delay && std::find(own.begin(), own.end(), link) == own.end())
       phrases.push_back(
           fmt::format("messages between {} and {} take {}", link.a, link.b, delay_text(*link.one_way_delay)));
+  if (const auto draws = std::count_if(changed.choices.begin(), changed.choices.end(), std::not_fn(is_order)) -
+                         std::count_if(original.choices.begin(), original.choices.end(), std::not_fn(is_order));
+      draws > 0)
+    phrases.push_back(fmt::format("\"choices\" sets {}", counted(draws, "delay")));
   if (changed.seed != original.seed) phrases.push_back(fmt::format("the seed is {}", changed.seed));
   return phrases;
 }
