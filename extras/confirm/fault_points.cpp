@@ -9,6 +9,7 @@
 #include "extras/confirm/program_events.hpp"
 #include "lab/scenario/triggers.hpp"
 #include "sim/check/words.hpp"
+#include "sim/services/redis/command_payloads.hpp"
 #include "sim/trace/wire_operations.hpp"
 
 namespace lockstep::confirm {
@@ -94,7 +95,14 @@ class PointFinder {
     return fact.kind == FactKind::message_sent && trace_.role_of(fact.process) == Role::client &&
            trace_.role_of(fact.peer) == Role::node;
   }
-  bool names_lock(const Fact& request) const { return request.resource && run_.history.is_lock(request.resource); }
+  /// As the proxy sees it, by the bytes. A library's HELLO is sent for a lock, but does not name it.
+  bool names_lock(const Fact& request) const {
+    if (!request.resource || !run_.history.is_lock(request.resource)) return false;
+    if (request.operation != redis::op::command) return true;
+    return std::ranges::any_of(
+        trace_.payload<redis::CommandPayload>(request.value).argv,
+        [name = trace_.name_of(request.resource)](const std::string& word) { return word.contains(name); });
+  }
 
   /// The last one that names a lock, or else the last one.
   std::optional<std::size_t> last_request_of_instant(std::size_t from) const {
