@@ -24,6 +24,4 @@ dependencies:
   - font-ttf-roboto
   # The tests
   - catch2
-  - greenlet
-  - pytest
-  - redis-py
+  - python>=3.15
