@@ -11,9 +11,13 @@ unset LOCKSTEP_CATALOGUE
 step "$source_folder/cmake/archive.sh" "$LOCKSTEP_BUILD" packed
 mkdir -p "root/any where" root/tmp
 tar -xzf packed/lockstep-*.tar.gz -C "root/any where" --strip-components 1
-ldd "$lockstep" | grep -Eo '/[^ ]*/(ld-linux[^ /]*|lib(c|m|dl|rt|pthread|util|resolv|stdc\+\+|gcc_s))\.so[^ ]*' | while read -r path; do
+ldd "$lockstep" | grep -Eo '/[^ ]*/(ld-linux[^ /]*|lib(c|m|dl|rt|pthread|util|resolv))\.so[^ ]*' | while read -r path; do
   cp -L --parents "$path" root
 done
+# The distribution's C++ runtime, and not the compiler's, which may be newer.
+libraries=root$(dirname "$(ldd "$lockstep" | grep -o '/[^ ]*/libc\.so[^ ]*')")
+cp -L "$(dpkg -L libstdc++6 | grep -E '/libstdc\+\+\.so\.6\.[0-9.]*$')" "$libraries/libstdc++.so.6"
+cp -L "$(dpkg -L libgcc-s1 | grep '/libgcc_s\.so\.1$')" "$libraries"
 # The loader finds the program's folder by this link of /proc.
 mkdir -p root/proc/self
 ln -s "/any where/bin/lockstep" root/proc/self/exe

@@ -115,6 +115,16 @@ bool is_outcome_of(const Step& step, const Entry& next) {
                         (last.kind >= decision && last.kind <= give_up && last.kind < next.kind));
 }
 
+bool precedes_on_a_server(const Step& changes, const Step& requests) {
+  return changes.entries.front()->kind == EntryKind::change &&
+         std::ranges::any_of(changes.entries, [&requests](const Entry* change) {
+           return std::ranges::any_of(requests.entries, [change](const Entry* request) {
+             return request->is_request() && !request->changes.empty() && request->server == change->server &&
+                    change < request;
+           });
+         });
+}
+
 class StepJoiner {
  public:
   StepJoiner(const Account& run, bool is_compact) : run_(run), is_compact_(is_compact) {}
@@ -137,6 +147,10 @@ class StepJoiner {
     }
     for (Step& step : steps_) step = step_of(run_, std::move(step.entries));
     std::sort(steps_.begin(), steps_.end(), [](const Step& a, const Step& b) { return &a.last() < &b.last(); });
+    // What like servers do by themselves is told before a request that one of them has executed afterwards.
+    for (std::size_t i = 1; is_compact_ && i < steps_.size(); ++i)
+      for (std::size_t at = i; at > 0 && precedes_on_a_server(steps_[at], steps_[at - 1]); --at)
+        std::swap(steps_[at - 1], steps_[at]);
     // A server may answer a request that has waited before it records the change that ends the wait.
     for (std::size_t i = 1; is_compact_ && i < steps_.size(); ++i)
       if (const Entry& reply = steps_[i - 1].last(), &change = *steps_[i].entries.front();
@@ -206,7 +220,7 @@ class StepJoiner {
                      ? steps_.size()
                      : i;
         for (const Entry* const one : steps_[i].entries)
-          if (one->kind == EntryKind::crash || (one->is_request() && !one->changes.empty()))
+          if (one->kind == EntryKind::crash || (!is_compact_ && one->is_request() && !one->changes.empty()))
             passed.push_back(one->is_request() ? one->server : one->subject);
         if (!other.changes.empty() && other.kind != EntryKind::change && other.server == entry.server) break;
       }

@@ -24,6 +24,7 @@ using tightening::Tightened;
 
 constexpr std::uint64_t events_of_a_run_max = 30'000, events_of_a_search = 1'500'000;
 constexpr std::size_t races_max = 12, failures_max = 200, tightened_max = 48, slow_clients_max = 2;
+constexpr int closer_looks_max = 6;
 /// Enough for a lock that tolerates a ratio of two between its clocks.
 constexpr Amount crude_drift = 400'000;
 
@@ -81,7 +82,8 @@ class MarginSearch {
     for (const Amount value : {std::min(4 * bound, crude), crude})
       if (!best || best->least.value > bound) look_at(item, std::max(value, bound), best);
     // The plainest failure hides those that need a further fault.
-    for (Amount looked = INT64_MAX; best && best->least.value > bound && best->least.value < looked;) {
+    Amount looked = INT64_MAX;
+    for (int i = 0; i < closer_looks_max && best && best->least.value > bound && best->least.value < looked; ++i) {
       looked = std::max(bound, best->least.value - best->least.value / 100 - 1);
       look_at(item, looked, best);
     }
