@@ -134,7 +134,7 @@ void RunComparison::tell(Model& model) const {
   model.comparison.focus = shown_.focus;
   model.comparison.labels.clear();
   for (const ComparedRun& run : shown_.runs) model.comparison.labels.push_back(run.label);
-  model.comparison.in_view.emplace();
+  model.comparison.in_view = ViewFile::Comparison();
   if (shown_.kind == Kind::real) model.comparison.in_view.reset();
   if (shown_.kind == Kind::other) model.comparison.in_view = {.title = shown_.title, .labels = model.comparison.labels};
   if (shown_.kind == Kind::variants)

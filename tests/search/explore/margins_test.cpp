@@ -87,7 +87,7 @@ Json workers_with(int nodes, double ttl, double work, const Json& lock) {
 std::vector<PaperBound> paper_bounds(std::uint64_t seed) {
   Draws draws(seed);
   const auto between = [&draws](int least, int most) {
-    return (least + static_cast<int>(draws.below(static_cast<std::uint64_t>(most - least + 1)))) / 1000.0;
+    return (least + static_cast<int>(draws.below(static_cast<std::uint64_t>(most - least) + 1))) / 1000.0;
   };
   const double ttl = between(8000, 20'000), f = between(10, 40), d = between(100, 400), work = between(500, 2000);
   const double validity = ttl * (1 - f), restart = validity + (ttl - validity) * between(300, 700);
