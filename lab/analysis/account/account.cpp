@@ -83,7 +83,7 @@ Account::Account(const Trace& of, const History& its_history, const exports::Sto
       service(service_in(of)),
       record(record_words_of(of)) {
   std::vector<Entry> all;
-  all.reserve(story.exchanges.size() + 4 * story.holds.size());
+  all.reserve(story.exchanges.size() + 4 * story.holds.size() + violations.size());
   add_world(*this, all);
   add_requests(*this, all);
   add_clients(*this, all);

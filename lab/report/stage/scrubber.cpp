@@ -140,11 +140,11 @@ class ScrubberPainter {
 
   void paint_violations() {
     float free_from = -1;
+    const Area row = band(0.05F, 0.42F);
     for (const Violation& violation : in_.recording.run.violations) {
-      if (violation.at > known_ || onset_of(in_.recording, violation).at > known_) continue;
-      const Area bar =
-          bar_of({violation.at, std::min(violation.at + violation.lasted, known_)}, band(0.05F, 0.42F), 0.37F * unit_);
-      if (bar.right < free_from + 1) continue;
+      if (violation.at > known_) break;  // they are in order of time
+      const Area bar = bar_of({violation.at, std::min(violation.at + violation.lasted, known_)}, row, 0.37F * unit_);
+      if (bar.right < free_from + 1 || onset_of(in_.recording, violation).at > known_) continue;
       sheet_.fill(bar, look_.danger, 0.12F * unit_);
       free_from = bar.right;
     }
