@@ -193,7 +193,6 @@ class ConstraintBuilder {
   void keep(EventId last) {
     for (EventId id = last; !is_kept_[id]; id = event(id).parent) {
       is_kept_[id] = true;
-      out_.events.push_back(id);
       const Event& own = event(id);
       const Duration length = own.at - event(own.parent).at;
       const Draw* const draw = own.draw ? &timed_.draws[*own.draw] : nullptr;

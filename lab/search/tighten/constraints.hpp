@@ -26,7 +26,6 @@ struct Constraint {
 struct Constraints {
   std::size_t variables = 0;
   std::vector<Constraint> all;
-  std::vector<EventId> events;        ///< that they concern
   std::vector<Duration> wall_clocks;  ///< by process: the reading at the start
   std::vector<bool> may_drift;        ///< by process
 };

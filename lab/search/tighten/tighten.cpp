@@ -198,7 +198,6 @@ class Tightener {
   /// Only a replay that fails counts.
   bool take_if_failing(std::optional<Scenario> scenario) {
     if (!scenario) return false;
-    best_.runs += 2;
     if (violation_of(run(*scenario, {.events_max = events_max_, .defers_digest = true}), question_.check) == nullptr)
       return false;
     best_.scenario = std::move(*scenario);
@@ -208,7 +207,6 @@ class Tightener {
 
   void drop_retries() {
     for (std::size_t i = 0; i < 2; ++i) {
-      best_.runs += 2;
       const auto recorded = constraints_of(best_.scenario, question_, events_max_);
       const Violation* const violation = recorded ? violation_of(recorded->first.run, question_.check) : nullptr;
       if (violation != nullptr && i < violation->clients.size())
@@ -222,7 +220,6 @@ class Tightener {
     const Amount most = best_.value - 1 - best_.value / 100'000;
     best_.is_solved = most < (question_.length_of ? 1 : 0);
     if (best_.is_solved) return false;
-    best_.runs += 2;
     auto recorded = constraints_of(best_.scenario, question_, events_max_);
     if (!recorded) return false;
     Round round(question_, std::move(recorded->first), std::move(recorded->second));

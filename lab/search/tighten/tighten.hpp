@@ -24,7 +24,6 @@ struct Tightened {
   std::vector<Term> longer{}, shorter{};
   bool is_solved =
       false;  ///< false: replays disagreed with the constraints, so `value` is from bisection at one timing
-  std::uint64_t runs = 0;
 };
 
 /// Needs: the run of `failing` violates the check; it has no random faults; its added drift is that of set_drift().
