@@ -26,6 +26,7 @@ struct Detail {
     election_timer,  ///< value: its deadline on the monotonic clock, extra: its length
     votes,           ///< value: how many a candidate has received, with its own
     kept_row,        ///< the record just deleted blocks others still; value: its deadline on the wall clock
+    freed_row,       ///< the same, but only if that clock is set back
   };
 
   Kind kind{};

@@ -149,6 +149,7 @@ class Trace {
     notes_.clear();
     lua_marks_.clear();
     decisions_.clear();
+    details_.clear();
   }
   /// The trace so far. This one goes on as after forget_facts().
   Trace split();

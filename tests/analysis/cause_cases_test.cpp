@@ -426,6 +426,13 @@ TEST_CASE("a lease that only a needless clock step ended is not said to have exp
              ContainsSubstring("n1's clock jumps 9 s forward") && ContainsSubstring("A server's clock was wrong"));
 }
 
+TEST_CASE("a released row refuses others again when the database's clock is set back") {
+  const Scenario scenario = two_writers(R"({"nodes": {"service": "sql"}, "clients": {"b": {"starts": "10s"}},
+      "algorithm": {"name": "shedlock-db-time", "retry_count": "forever", "retry_delay": "5s"}})",
+                                        R"({"at": "8s", "step_clock": "n1", "by": "-1h"})");
+  CHECK_THAT(worst_failure(scenario).cause, ContainsSubstring("b's UPDATE finds a's row and changes nothing"));
+}
+
 TEST_CASE("an update that is lost at a fenced store is explained by the unfenced read") {
   const auto cause_after = [](const std::string& pause) {
     return worst_failure(two_writers(R"({"algorithm": {"fencing": true}, "storage": {"checks_fencing_token": true}})",

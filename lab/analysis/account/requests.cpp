@@ -57,7 +57,7 @@ class RequestReader {
   using Place = std::pair<ProcessId, Resource>;
 
   void take(const Detail& detail) {
-    if (detail.kind == Detail::Kind::kept_row) kept_row_ = &detail;
+    if (detail.kind == Detail::Kind::kept_row || detail.kind == Detail::Kind::freed_row) ended_row_ = &detail;
     if (detail.kind != Detail::Kind::queue) return;
     const Detail* const before = std::exchange(queues_[{detail.server, detail.lock}], &detail);
     if (before != nullptr && detail.value == before->value + 1 && before->value > 0 &&
@@ -340,9 +340,10 @@ class RequestReader {
   }
 
   std::optional<ProcessId> owner_on(ProcessId server, Resource lock) const {
-    const auto key = keys_.find({server, lock});
-    if (key == keys_.end() || !exists(key->second, facts_[now_])) return std::nullopt;
-    return key->second.owner;
+    for (const std::map<Place, Key>* const keys : {&keys_, &freed_rows_})
+      if (const auto key = keys->find({server, lock}); key != keys->end() && exists(key->second, facts_[now_]))
+        return key->second.owner;
+    return std::nullopt;
   }
 
   /// Followers only repeat what their leader has done, and a new leader may repeat the old one's last changes.
@@ -363,6 +364,7 @@ class RequestReader {
   void take_write(const Fact& fact) {
     const KeyLease* const life = life_of(now_);
     if (life == nullptr) return;
+    freed_rows_.erase({fact.process, fact.resource});
     Key& key = keys_[{fact.process, fact.resource}];
     const Key old = std::exchange(key, {life, owner_of(*life), fact.value});
     KeyChange change{Change::created, fact.resource, key.owner, time_to(fact.value, fact)};
@@ -404,15 +406,18 @@ class RequestReader {
     if (found == keys_.end()) return;
     const Key key = found->second;
     KeyChange change{Change::deleted, fact.resource, key.owner, {}, time_to(key.deadline, fact)};
-    const bool is_kept = kept_row_ != nullptr && kept_row_->fact == now_;
+    const bool ends_row = ended_row_ != nullptr && ended_row_->fact == now_;
+    const bool is_kept = ends_row && ended_row_->kind == Detail::Kind::kept_row;
     if (fact.kind == FactKind::key_retimed || is_kept) {
-      found->second.deadline = is_kept ? kept_row_->value : fact.value;
+      found->second.deadline = is_kept ? ended_row_->value : fact.value;
       found->second.is_kept = is_kept;
       change.kind = Change::retimed;
       change.ttl = time_to(found->second.deadline, fact);
       return add_change(fact, *key.life, change);
     }
     keys_.erase(found);
+    if (ends_row && !run_.trace.expires_by_clients(fact.resource))
+      freed_rows_[{fact.process, fact.resource}] = {key.life, key.owner, ended_row_->value, true};
     // It did so at its deadline, also on a replica that keeps it until its master deletes it.
     const bool is_overdue = run_.has_role(fact.peer, Role::node) && change.left && *change.left < 0ns;
     if ((fact.kind == FactKind::key_expired || is_overdue) && !run_.has_leader()) return;
@@ -430,6 +435,7 @@ class RequestReader {
   }
 
   void take_memory_loss(const Fact& fact) {
+    std::erase_if(freed_rows_, [&fact](const auto& row) { return row.first.first == fact.process; });
     const bool has_others =
         run_.has_leader() && std::count_if(run_.trace.processes().begin(), run_.trace.processes().end(),
                                            [](auto& one) { return one.role == Role::node; }) > 1;
@@ -507,9 +513,10 @@ class RequestReader {
   std::vector<std::size_t> last_entry_;                // by exchange: of its changes or its access
   std::vector<std::vector<const Exchange*>> pending_;  // by client
   std::map<Place, Key> keys_;
+  std::map<Place, Key> freed_rows_;  // they refuse others again if the server's clock is set back
   std::map<Place, const Detail*> queues_;
   std::map<std::pair<ProcessId, ProcessId>, const Detail*> joined_;  // by server and client
-  const Detail* kept_row_ = nullptr;
+  const Detail* ended_row_ = nullptr;
   std::map<Place, std::uint64_t> highest_tokens_;
   ProcessId leader_{};
   std::map<Resource, std::pair<std::uint64_t, std::int64_t>> agreed_;  // the token and revision of each lock's record

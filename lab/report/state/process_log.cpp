@@ -12,6 +12,8 @@ namespace lockstep::picture {
 namespace {
 
 constexpr std::size_t checkpoint_every = 8, ended_keys_max = 3;
+/// Each checkpoint copies them, and jobs have a row each.
+constexpr std::size_t freed_rows_max = 16;
 
 std::optional<Timer> timer_of(const ProcessState& state, const Fact& fact, ClockKind clock, std::int64_t endless) {
   if (fact.value == endless) return std::nullopt;
@@ -97,11 +99,15 @@ void apply_detail(const Recording& recording, const Detail& detail, ProcessState
       state.election_timer = {ClockKind::monotonic, value, Duration(detail.extra)};
       break;
     case Detail::Kind::kept_row:
+    case Detail::Kind::freed_row:
       if (state.ended_keys.empty() || recording.story.keys[state.ended_keys.back()].resource != detail.lock) break;
-      state.keys.push_back({detail.lock, recording.scene.key_owners[state.ended_keys.back()],
-                            recording.story.keys[state.ended_keys.back()].token,
-                            Timer{ClockKind::wall, value, value - state.read_clock(ClockKind::wall, detail.at)},
-                            state.ended_keys.back()});
+      std::erase_if(state.freed_rows, [&detail](const ProcessState::Key& row) { return row.name == detail.lock; });
+      (detail.kind == Detail::Kind::kept_row ? state.keys : state.freed_rows)
+          .push_back({detail.lock, recording.scene.key_owners[state.ended_keys.back()],
+                      recording.story.keys[state.ended_keys.back()].token,
+                      Timer{ClockKind::wall, value, value - state.read_clock(ClockKind::wall, detail.at)},
+                      state.ended_keys.back()});
+      if (state.freed_rows.size() > freed_rows_max) state.freed_rows.erase(state.freed_rows.begin());
       break;
     case Detail::Kind::votes:  // part of its role: sim/services/raft/state
       break;
@@ -273,9 +279,11 @@ void ProcessLog::apply_to_keys(std::size_t index, ProcessState& state) const {
       if (key.name == fact.resource) key.ttl = ttl_of(state, fact, service_.ttl_clock);
     return;
   }
-  end_keys(state, [&fact](const ProcessState::Key& key) {
+  const auto is_replaced = [&fact](const ProcessState::Key& key) {
     return key.name == fact.resource || fact.kind == FactKind::memory_lost;
-  });
+  };
+  end_keys(state, is_replaced);
+  std::erase_if(state.freed_rows, is_replaced);
   if (fact.kind == FactKind::key_set) state.keys.push_back(key_of(index, state));
 }
 
@@ -315,6 +323,12 @@ void ProcessLog::apply_fact(std::size_t index, ProcessState& state) const {
       [[fallthrough]];
     case FactKind::monotonic_clock_set:
       state.clocks[fact.kind == FactKind::wall_clock_set ? 1 : 0] = {fact.at, Duration(fact.value), fact.extra};
+      std::erase_if(state.freed_rows, [&](ProcessState::Key row) {
+        Timer& ttl = row.ttl.value();
+        ttl.length = state.left_of(ttl, fact.at);
+        if (ttl.length > 0ns) state.keys.push_back(row);
+        return ttl.length > 0ns;
+      });
       break;
     case FactKind::stopped:
     case FactKind::suspended:

@@ -64,6 +64,7 @@ struct ProcessState {
   ClaimEnd claim_end = ClaimEnd::none;
   std::vector<Claim> claims;
   std::vector<Key> keys;                  ///< of a crashed server: those that it had
+  std::vector<Key> freed_rows;            ///< the last few; they are keys again if the clock is set back
   std::vector<std::uint32_t> ended_keys;  ///< the last few, as Key::index
   std::vector<const Detail*> queues;      ///< of the locks that have one
   std::optional<Timer> election_timer;

@@ -321,8 +321,10 @@ void DatabaseServer::record_row(const Connection& connection, const RowChange& c
     record(FactKind::key_retimed, connection, lock, request.token, until);
   } else if (is_freed) {
     record(FactKind::key_deleted, connection, lock, std::exchange(owner, 0));
-    if (recorder_->on() && operation == op::end_row && until > server_->wall_now().ns())  // by a clock that is ahead
-      recorder_->record_detail({Detail::Kind::kept_row, self_, lock, until});
+    if (recorder_->on() && operation == op::end_row) {
+      const bool is_ahead = until > server_->wall_now().ns();  // by a client's clock
+      recorder_->record_detail({is_ahead ? Detail::Kind::kept_row : Detail::Kind::freed_row, self_, lock, until});
+    }
   } else if (until != null) {  // the time of the owner before is over
     if (request.version != 0 && recorder_->on()) recorder_->trace().set_expires_by_clients(lock);
     record(FactKind::key_set, connection, lock, owner = request.token, until);
