@@ -83,25 +83,34 @@ Account::Account(const Trace& of, const History& its_history, const exports::Sto
       service(service_in(of)),
       record(record_words_of(of)) {
   std::vector<Entry> all;
-  all.reserve(story.exchanges.size() + 4 * story.holds.size() + violations.size());
+  all.reserve(story.exchanges.size() + 4 * story.holds.size());
   add_world(*this, all);
   add_requests(*this, all);
   add_clients(*this, all);
+  // A crowd has far more violations than other entries, so each of theirs is made once, in its place.
+  using Place = std::tuple<TrueTime, std::size_t, std::size_t>;  // time, event and number
+  std::vector<Place> order;
+  order.reserve(all.size() + violations.size());
+  for (const Entry& entry : all) order.emplace_back(entry.at, entry.fact, order.size());
   for (const Violation& violation : violations) {
     const Moment onset = onset_of(trace, history, bounds, violation);
-    all.push_back({.kind = EntryKind::violation,
-                   .at = onset.at,
-                   .fact = onset.fact,
-                   .lock = history.is_lock(violation.resource) ? violation.resource : Resource(),
-                   .is_deadline = trace.facts()[onset.fact].at != onset.at,
-                   .violation = &violation});
+    order.emplace_back(onset.at, onset.fact, order.size());
   }
-  std::vector<std::tuple<TrueTime, std::size_t, std::size_t>> order;
-  order.reserve(all.size());
-  for (const Entry& entry : all) order.emplace_back(entry.at, entry.fact, order.size());
-  std::sort(order.begin(), order.end());
-  entries_.reserve(all.size());
-  for (const auto& [at, fact, number] : order) entries_.push_back(std::move(all[number]));
+  std::stable_sort(order.begin(), order.end());  // which merges, and so profits from their order
+  entries_.reserve(order.size());
+  for (const auto& [at, fact, number] : order) {
+    if (number < all.size()) {
+      entries_.push_back(std::move(all[number]));
+      continue;
+    }
+    const Violation& violation = violations[number - all.size()];
+    entries_.push_back({.kind = EntryKind::violation,
+                        .at = at,
+                        .fact = fact,
+                        .lock = history.is_lock(violation.resource) ? violation.resource : Resource(),
+                        .is_deadline = trace.facts()[fact].at != at,
+                        .violation = &violation});
+  }
   index();
 }
 
