@@ -52,7 +52,7 @@ std::vector<Violation> in_order_of_time(std::vector<Violation> violations) {
   std::vector<std::tuple<TrueTime, Check, std::size_t>> keys;
   keys.reserve(violations.size());
   for (const Violation& one : violations) keys.emplace_back(one.at, one.check, keys.size());
-  std::sort(keys.begin(), keys.end());
+  std::stable_sort(keys.begin(), keys.end());  // which merges: each check gives its own in order
   std::vector<Violation> sorted;
   sorted.reserve(keys.size());
   for (const auto& key : keys) sorted.push_back(std::move(violations[std::get<2>(key)]));

@@ -80,6 +80,7 @@ std::uint64_t size_of(Duration length) {
 }
 
 std::uint64_t rounded_to(std::uint64_t size, std::uint64_t step, Rounding rounding) {
+  if (step == 1) return size;
   const std::uint64_t added = rounding == Rounding::nearest ? step / 2 : rounding == Rounding::up ? step - 1 : 0;
   return (size + added) / step * step;
 }
@@ -94,7 +95,8 @@ std::uint64_t rounded(std::uint64_t size, const Range& range, const Style& style
 template <class Condition>
 std::string decimal(bool is_negative, std::uint64_t size, Duration unit, Condition wants_more) {
   const std::uint64_t one = size_of(unit);
-  std::string text = (is_negative ? "-" : "") + std::to_string(size / one);
+  std::string text = std::to_string(size / one);
+  if (is_negative) text.insert(0, 1, '-');
   size %= one;
   for (int decimals = 0; wants_more(decimals, size == 0); ++decimals) {
     if (decimals == 0) text += '.';
@@ -111,10 +113,12 @@ std::string duration_text(Duration length, DurationStyle style_name) {
   namespace styles = duration_styles;
   const styles::Style& style = styles::styles.at(static_cast<std::size_t>(style_name));
   const std::uint64_t size = styles::size_of(length);
+  std::uint64_t shown = 0;
   const styles::Range& range = *std::find_if(style.ranges.begin(), style.ranges.end(), [&](const styles::Range& one) {
-    return size >= styles::size_of(one.from) && rounded(size, one, style) % styles::size_of(one.multiple) == 0;
+    if (size < styles::size_of(one.from)) return false;
+    shown = rounded(size, one, style);
+    return one.multiple == 1ns || shown % styles::size_of(one.multiple) == 0;
   });
-  const std::uint64_t shown = rounded(size, range, style);
   std::string text =
       styles::decimal(length < 0ns && shown > 0, shown, range.unit.length, [&](int decimals, bool is_exact) {
         return !is_exact || (style.pads_decimals && (decimals == 0 || decimals % 3 != 0));

@@ -171,12 +171,12 @@ class StepJoiner {
 
   /// A step keeps its place among those that change the same server. `own`: the index of the entry's step.
   void close_before(const Entry& entry, std::size_t own) {
+    if (entry.changes.empty()) return;
     std::erase_if(open_, [&](const auto& open) {
       const Selection& earlier = steps_[open.second].entries;
       return entry.at - earlier.back()->at > round_max ||
-             (open.second != own && !entry.changes.empty() &&
-              std::any_of(earlier.begin(), earlier.end(),
-                          [&](const Entry* one) { return is_outdated_by(*one, entry); }));
+             (open.second != own && std::any_of(earlier.begin(), earlier.end(),
+                                                [&](const Entry* one) { return is_outdated_by(*one, entry); }));
     });
   }
 

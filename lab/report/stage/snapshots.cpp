@@ -546,7 +546,8 @@ class Snapshots::Writer {
       if (onset > moment_.at || fact > moment_.fact) continue;
       auto& [count, last] = seen[one.check];
       ++count;
-      if (one.check == Check::foreign_release && last != nullptr && title_for(*last) != title_for(one))
+      if (one.check == Check::foreign_release && !has_both_foreign && last != nullptr &&
+          title_for(*last) != title_for(one))
         has_both_foreign = true;
       last = &one;
       const bool lingers = one.lasted == Duration(0) && one.check != Check::mutual_exclusion;
