@@ -22,7 +22,8 @@ configure() {
 # shellcheck disable=SC2046 # lists of words
 {
   configure "$work/sources/glfw3" glfw3 $(printf ' -DGLFW_BUILD_%s=OFF' EXAMPLES TESTS DOCS)
-  configure "$work/sources/libzip" libzip $(printf ' -DBUILD_%s=OFF' TOOLS REGRESS EXAMPLES DOC) \
+  # Debian 12's libzip asks for a CMake older than any that CMake 4 imitates.
+  configure "$work/sources/libzip" libzip -DCMAKE_POLICY_VERSION_MINIMUM=3.5 $(printf ' -DBUILD_%s=OFF' TOOLS REGRESS EXAMPLES DOC) \
     $(printf ' -DENABLE_%s=OFF' GNUTLS MBEDTLS OPENSSL BZIP2 LZMA ZSTD)
 }
 for library in glfw3 libzip; do cmake --build "$work/$library" --target install >"$work/$library.log" || { cat "$work/$library.log" >&2 && exit 2; }; done
