@@ -101,7 +101,7 @@ class MarginSearch {
     for (std::uint32_t number = 1; number <= plain.processes().size(); ++number) {
       const ProcessId id(number);
       const std::string name(plain.name_of(id));
-      if (plain.role_of(id) != Role::store && !set_by_scenario.contains(id) && plain.shared_process_of(id) == nullptr &&
+      if (plain.role_of(id) != Role::store && !set_by_scenario.contains(id) &&
           strikes_target({.processes = {name}}, item, base_))
         question_.drifting.insert(name);
     }
@@ -110,14 +110,19 @@ class MarginSearch {
   /// In each, one client is slow and all other clocks are fast.
   std::vector<Scenario> with_drift(Amount ppm) const {
     std::vector<std::vector<std::string>> slow_ones;
-    for (const ClientSpec& client : base_.clients)
-      if (question_.drifting.contains(client.name) && slow_ones.size() < slow_clients_max)
-        slow_ones.push_back({client.name});
+    for (const ClientSpec& client : base_.clients) {
+      std::vector<std::string> tasks;  // which share a clock
+      for (const ClientSpec& other : base_.clients)
+        if (&other == &client || (!client.process.empty() && other.process == client.process))
+          tasks.push_back(other.name);
+      if (tasks.front() == client.name && question_.drifting.contains(client.name)) slow_ones.push_back(tasks);
+      if (slow_ones.size() == slow_clients_max) break;
+    }
     if (slow_ones.empty()) slow_ones.emplace_back();
     std::vector<Scenario> all;
     for (const std::vector<std::string>& slow : slow_ones) {
       std::vector<std::string> fast(question_.drifting.begin(), question_.drifting.end());
-      if (!slow.empty()) std::erase(fast, slow.front());
+      for (const std::string& task : slow) std::erase(fast, task);
       tightening::set_drift(all.emplace_back(base_), base_.faults.size(), fast, slow, ppm);
     }
     return all;
@@ -235,8 +240,7 @@ void look_beyond_bounds(Result& result, const Scenario& scenario, const Options&
                         const std::function<bool()>& should_stop) {
   const auto is_bound = [](const MenuItem& item) { return is_drift_bound(item) || is_length_bound(item); };
   if (result.violations() > 0 || !result.incidents.empty() || !result.no_progress.empty() ||
-      options.only_expectations || options.max_faults == 0 ||
-      std::none_of(options.menu.begin(), options.menu.end(), is_bound))
+      options.only_expectations || std::none_of(options.menu.begin(), options.menu.end(), is_bound))
     return;
   Options as_run = options;
   as_run.horizon = result.horizon;

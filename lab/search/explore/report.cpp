@@ -158,7 +158,7 @@ std::string stop_text(bool is_interrupted) {
                         : "The time budget ended the search, so its runs depend on the machine's speed.";
 }
 
-/// "Nothing found with drift up to 0.4 %. The nearest failure is at 0.5026 %: two holders."
+/// "Nothing found with drift up to 0.4 %. The nearest failure found is at 0.5026 %: two holders."
 std::string margin_text(const Margin& margin) {
   const std::string reason = margin.least.is_solved ? reason_text(margin.least, margin.fault)
                                                     : "That is by bisection at one timing, so another may fail sooner.";

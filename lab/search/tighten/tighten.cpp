@@ -27,7 +27,7 @@ class Round {
   };
 
   /// The least value up to `most` at which the constraints hold. Where they conflict, it turns a clock, raises the
-  /// value or drops a constraint, whichever helps first. Nothing: `binding()` allows no such value.
+  /// value or drops a constraint, whichever helps first. Nothing: the binding cycle allows no such value.
   std::optional<Candidate> loosen(Amount most) {
     Candidate candidate{at({.signs = std::vector<int>(constraints_.may_drift.size()),
                             .dropped = std::vector<bool>(constraints_.all.size()),

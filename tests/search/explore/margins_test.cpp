@@ -188,6 +188,17 @@ TEST_CASE("a margin gives the inequality that decides it", "[explore][margins]")
         "From there on, alice's lease (9.9 s on a slow clock) can outlast the key on n1 (10 s on a fast clock).");
 }
 
+TEST_CASE("drift has its margin also in a process with several tasks, and with no fault allowed",
+          "[explore][margins]") {
+  Json json = holder_with(1, 10, {{"name", "redlock"}, {"drift_factor", 0.01}, {"drift_constant", "0s"}});
+  json["clients"]["alice"]["process"] = "app";
+  json["clients"]["carol"] = Json::parse(R"({"process": "app", "does": [{"sleep": "1s"}]})");
+  const PaperBound paper{"", json, "", "drift", Check::lease_overlap, 0.005, 0.004, 0, 0};
+  const Result result = beyond(scenario_from(json), paper.options(1));
+  REQUIRE(result.margins.size() == 1);
+  CHECK(result.margins.front().least.value == 5026);
+}
+
 TEST_CASE("a search says if it could not try drift on all clocks at once", "[explore][margins]") {
   Options options = with_menu("drift<=1%");
   options.timing = fixed_timing;
