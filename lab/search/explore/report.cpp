@@ -160,8 +160,10 @@ std::string stop_text(bool is_interrupted) {
 
 /// "Nothing found with drift up to 0.4 %. The nearest failure found is at 0.5026 %: two holders."
 std::string margin_text(const Margin& margin) {
-  const std::string reason = margin.least.is_solved ? reason_text(margin.least, margin.fault)
-                                                    : "That is by bisection at one timing, so another may fail sooner.";
+  const std::string reason = margin.least.is_solved
+                                 ? reason_text(margin.least, margin.fault)
+                                 : "The worst timing could not be solved for, so a run may fail far sooner, "
+                                   "also within your bound.";
   return fmt::format("Nothing found with {} up to {}. The nearest failure found is at {}: {}.{}{}",
                      margin.is_drift ? "drift" : "a " + margin.fault + " of",
                      margin.is_drift ? tightening::amount_text(margin.bound, true)
