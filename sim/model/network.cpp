@@ -48,6 +48,7 @@ void Network::expect(std::size_t hosts) {
   incarnations_.reserve(incarnations_.size() + hosts);
   wires_.reserve(wires_.size() + 2 * hosts);
   slow_.reserve(slow_.size() + 2 * hosts);
+  opened_before_.reserve(opened_before_.size() + hosts);
 }
 
 ConnectionIndex Network::connect(ProcessId client, ProcessId server) { return open(client, server, nullptr); }
@@ -59,6 +60,7 @@ ConnectionIndex Network::open(ProcessId from, ProcessId to, Endpoint* both) {
   const auto index = static_cast<ConnectionIndex>(wires_.size() / 2);
   wires_.resize(wires_.size() + 2);
   slow_.resize(slow_.size() + 2);
+  opened_before_.push_back(std::exchange(hosts_[from.value].last_opened, index));
   wires_[index * 2].to = to;
   wires_[index * 2 + 1].to = from;
   setup_wire(index * 2, both);

@@ -229,9 +229,11 @@ class Network {
     std::uint16_t incarnation = 0;  // of the client: what a dead one has kept is gone
     TrueTime next_try{};
   };
+  static constexpr ConnectionIndex no_connection = ~ConnectionIndex{0};
   struct Host {
     Topology::Host host = 0;
     Endpoint* endpoint = nullptr;
+    ConnectionIndex last_opened = no_connection;  // by it; `opened_before_` leads to the others
   };
 
   static constexpr MessageHandle none = ~MessageHandle{0};
@@ -316,6 +318,8 @@ class Network {
   void close(ConnectionIndex connection, Closed how);
   void refresh(std::size_t index);
   LinkState& state(ProcessId from, ProcessId to);
+  /// Whichever of them has opened it, in order.
+  std::vector<ConnectionIndex> connections_between(ProcessId one, ProcessId other) const;
   void changed(ProcessId from, ProcessId to);
   void record_change(ProcessId from, ProcessId to, const LinkState& link);
 
@@ -335,6 +339,7 @@ class Network {
   std::vector<Host> hosts_;                   // by process number
   std::vector<std::uint16_t> incarnations_;   // likewise; odd while it is down
   std::vector<std::unique_ptr<SlowWire>> slow_;  // by wire
+  std::vector<ConnectionIndex> opened_before_;   // by connection: the previous one of the same host
   std::map<std::pair<ProcessId, ProcessId>, LinkState> states_;
   std::map<MessageHandle, TrueTime> connecting_since_;
   std::map<ProcessId, Duration> keep_alives_;          // of servers that hear when a client's connection is gone

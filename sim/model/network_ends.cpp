@@ -42,9 +42,7 @@ MessageId Network::connection_began(ProcessId client, ProcessId server, MessageI
 void Network::watch_keep_alives(ProcessId one, ProcessId other) {
   const auto blocked = [](const LinkState& link) { return link.cuts > 0 || link.stalls > 0; };
   const bool silence = blocked(state(one, other)) || blocked(state(other, one));
-  for (ConnectionIndex connection = 0; connection < wires_.size() / 2; ++connection) {
-    const ProcessId client = origin(wires_[connection * 2]), server = wires_[connection * 2].to;
-    if (std::minmax(client, server) != std::minmax(one, other)) continue;
+  for (const ConnectionIndex connection : connections_between(one, other)) {
     const auto known = silent_.find(connection);
     if (silence && known == silent_.end()) {
       if (const auto end = tell_of_end(connection, ConnectionEnd::timed_out)) silent_[connection] = *end;

@@ -1,15 +1,25 @@
 // Faults of links: cuts, stalls, stretched delays, added loss.
 #include "sim/model/network.hpp"
 
+#include <algorithm>
 #include <deque>
 
 namespace lockstep {
 
 LinkState& Network::state(ProcessId from, ProcessId to) { return states_[{from, to}]; }
 
+std::vector<ConnectionIndex> Network::connections_between(ProcessId one, ProcessId other) const {
+  std::vector<ConnectionIndex> found;
+  for (const auto& [from, to] : {std::pair(one, other), {other, one}})
+    for (ConnectionIndex next = hosts_[from.value].last_opened; next != no_connection; next = opened_before_[next])
+      if (wires_[std::size_t{next} * 2].to == to) found.push_back(next);
+  std::ranges::sort(found);
+  return found;
+}
+
 void Network::changed(ProcessId from, ProcessId to) {
-  for (std::size_t index = 0; index < wires_.size(); ++index)
-    if (origin(wires_[index]) == from && wires_[index].to == to) refresh(index);
+  for (const std::size_t connection : connections_between(from, to))
+    refresh(connection * 2 + (wires_[connection * 2].to == to ? 0 : 1));
   if (!keep_alives_.empty()) watch_keep_alives(from, to);
 }
 
