@@ -13,6 +13,15 @@ Duration Stream::uniform(const Distribution& distribution) {
   return distribution.base() + Duration(static_cast<std::int64_t>(random::scale(draw(), distribution.width())));
 }
 
+Duration Stream::from_normal(const Distribution& distribution) {
+  const double z = (counter_ & normal_ahead) != 0 ? __builtin_bit_cast(double, ahead_)
+                                                  : Distribution::normal_at(random::unit(word_at_position()));
+  const Duration drawn = distribution.from_normal(z);
+  counter_ = (position() + attempts) | normal_ahead;
+  ahead_ = __builtin_bit_cast(std::uint64_t, Distribution::normal_at(random::unit(random::squares(position(), key_))));
+  return drawn;
+}
+
 Duration Stream::first_exponential(const Distribution& distribution) {
   counter_ = position() | exponential_ahead;
   ahead_ = __builtin_bit_cast(std::uint64_t, exponential_from(word_at_position(), position()));
@@ -52,6 +61,9 @@ Duration Stream::other_duration(const Distribution& distribution) {
         return uniform(distribution);
       case Distribution::Family::exponential:
         return exponential(distribution);
+      case Distribution::Family::lognormal:
+      case Distribution::Family::percentiles:
+        return from_normal(distribution);
       default:
         return distribution.quantile(random::unit(draw()));
     }

@@ -141,8 +141,9 @@ class Stream {
   [[gnu::noinline]] std::uint64_t word_at_position();
 
   // One choice has 256 counters of the generator, one per attempt: rejection sampling stays inside its ordinal.
-  // So the low bits of the counter are free to say what is ahead: a word, a value of the exponential, or nothing.
-  static constexpr std::uint64_t attempts = 256, nothing_ahead = 1, exponential_ahead = 2;
+  // So the low bits of the counter are free to say what is ahead: a word, a value of the exponential or of the normal,
+  // or nothing.
+  static constexpr std::uint64_t attempts = 256, nothing_ahead = 1, exponential_ahead = 2, normal_ahead = 4;
 
   /// How many choices were made.
   std::uint64_t ordinal() const { return counter_ / attempts; }
@@ -163,6 +164,8 @@ class Stream {
   void pass() { counter_ = (position() + attempts) | nothing_ahead; }
   /// An exponential is ready before it is asked for: a link draws one after the other, and an event waits for each.
   Duration exponential(const Distribution& distribution);
+  /// So is the normal quantile of a lognormal.
+  Duration from_normal(const Distribution& distribution);
   Duration uniform(const Distribution& distribution);
   [[gnu::cold, gnu::noinline]] Duration first_exponential(const Distribution& distribution);
   [[gnu::noinline]] Duration look_further(std::uint64_t bits, Duration drawn);

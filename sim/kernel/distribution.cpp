@@ -154,6 +154,16 @@ Distribution Distribution::percentiles(std::vector<Percentile> given) {
   return d;
 }
 
+double Distribution::normal_at(double u) { return math::normal_quantile(std::min(std::max(u, 1e-12), 1.0 - 1e-12)); }
+
+Duration Distribution::from_normal(double z) const {
+  if (kind_ == Family::lognormal) return rounded_exp(ns_of(base_), scale_ns_ * z);
+  auto line = curve_->lines.begin();
+  while (z > line->until) ++line;
+  const Duration value = rounded_exp(1, line->at_zero + line->slope * z);
+  return max_ > Duration(0) ? std::min(value, max_) : value;
+}
+
 Duration Distribution::quantile(double u) const {
   switch (kind_) {
     case Family::constant:
@@ -165,17 +175,9 @@ Duration Distribution::quantile(double u) const {
       return base_ + rounded(-math::log(1.0 - u) * scale_ns_);
     case Family::pareto:
       return rounded_exp(ns_of(base_), -math::log(1.0 - u) / scale_ns_);
-    case Family::lognormal: {
-      const double p = std::min(std::max(u, 1e-12), 1.0 - 1e-12);
-      return rounded_exp(ns_of(base_), scale_ns_ * math::normal_quantile(p));
-    }
-    case Family::percentiles: {
-      const double z = math::normal_quantile(std::min(std::max(u, 1e-12), 1.0 - 1e-12));
-      auto line = curve_->lines.begin();
-      while (z > line->until) ++line;
-      const Duration value = rounded_exp(1, line->at_zero + line->slope * z);
-      return max_ > Duration(0) ? std::min(value, max_) : value;
-    }
+    case Family::lognormal:
+    case Family::percentiles:
+      return from_normal(normal_at(u));
     case Family::normal: {
       if (scale_ns_ == 0) return std::clamp(base_, min_, max_);
       const double p = low_ + u * (high_ - low_);

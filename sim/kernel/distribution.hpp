@@ -50,6 +50,10 @@ class Distribution {
   Family kind() const { return kind_; }
   /// The value below which a share `u` of the draws lies; 0 <= u < 1. Never decreasing in u.
   Duration quantile(double u) const;
+  /// A lognormal, and one by percentiles, is a function of a standard normal's quantile: quantile(u) is
+  /// from_normal(normal_at(u)).
+  static double normal_at(double u);
+  Duration from_normal(double z) const;
   /// What is left of a wait that has lasted `elapsed`, as the quantile `u` of the conditional distribution.
   Duration residual(Duration elapsed, double u) const;
   /// The expected value; for a Pareto without one (alpha <= 1), the median.

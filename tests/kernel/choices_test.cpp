@@ -80,6 +80,20 @@ TEST_CASE("a choice uses one ordinal however many random words it takes", "[choi
   }
 }
 
+TEST_CASE("a lognormal draw is the quantile of its choice's word, whatever was drawn before", "[choices]") {
+  Choices choices(9);
+  Stream plain = choices.stream("x"), mixed = choices.stream("x"), kinds = choices.stream("kinds");
+  const std::vector<Distribution> all = {
+      Distribution::lognormal(1ms, 2), Distribution::percentiles({{50, 1ms}, {90, 4ms}, {99, 1s}}),
+      Distribution::exponential(1s), Distribution::uniform(0s, 1s), Distribution::constant(1s)};
+  for (int i = 0; i < 20'000; ++i) {
+    const double u = random::unit(plain.bits());
+    const std::uint64_t kind = kinds.below(all.size());
+    const Duration drawn = mixed.duration(all[kind]);
+    if (kind < 2) REQUIRE(drawn == all[kind].quantile(u));
+  }
+}
+
 TEST_CASE("a stream named in parts is the stream of the whole name", "[choices]") {
   Choices plain(7), replayed(7);
   replayed.set_overrides({{"link/a-b/delay", 0, 42}});
