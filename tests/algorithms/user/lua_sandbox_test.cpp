@@ -18,6 +18,7 @@ TEST_CASE("an error, an endless loop or too much memory ends the run and names i
       {"string.find(string.rep('a', 40), string.rep('a*', 40) .. 'b')", "script:2: endless loop"},
       {"local s = 'x' while true do s = s .. s end", "script:2: out of memory"},
       {"pcall(string.rep, 'x', 1e6)", "out of memory"},
+      {"string.rep('x', 1e9)", "script:2: out of memory: a string or table has at most 256 kB"},
       {"local t for i = 1, 1e9 do t = {t, string.rep('x', 1e4) .. i} sleep(1) end", "script:2: out of memory"},
       {"local function f() return 1 + f() end f()", "script:2: stack overflow"},
       {"error('d\xc3\xa9j\xc3\xa0 \\27\\255')", "script:2: d\xc3\xa9j\xc3\xa0 ??"},

@@ -424,7 +424,10 @@ int bounded_rep(lua_State* lua) {
     lua_pushliteral(lua, "");
     return 1;
   }
-  if (static_cast<std::size_t>(times) > ScriptEngine::memory_max / length) return luaL_error(lua, "not enough memory");
+  if (static_cast<std::size_t>(times) > ScriptEngine::memory_max / length) {
+    lua_newuserdata(lua, ScriptEngine::memory_max + 1);  // so that the host refuses it, and names its own limit
+    return luaL_error(lua, "not enough memory");
+  }
   const std::size_t total = length * static_cast<std::size_t>(times);
   LuaHost::of(lua).charge(lua, total / 8);
   auto* space = static_cast<char*>(lua_newuserdata(lua, total));
