@@ -327,7 +327,8 @@ std::vector<Caveat> caveats_of(const Scenario& scenario, const Run& run, const V
   finder.add_unfinished(Observations(run));
   finder.add_unexercised(verdict);
   finder.add_unused_choices();
-  if (repeats) finder.add_effects(fault_effects(scenario, run, events_max));
+  constexpr std::uint64_t fault_events_max = 500'000;  // so that hundreds of faults take tenths of a second
+  if (repeats) finder.add_effects(fault_effects(scenario, run, std::min(events_max, fault_events_max)));
   finder.add_near_misses();
   if (repeats) finder.add_missed_violations(events_max);
   for (Caveat& one : finder.take()) all.push_back(std::move(one));

@@ -82,8 +82,14 @@ bool has_same_digest_without(std::size_t fault, const Scenario& scenario, const 
                              [&](TrueTime until) { return digest_until(until, true) == digest_until(until, false); });
 }
 
-bool is_same_without(std::size_t fault, const Scenario& scenario, const Run& whole, TrueTime clients_done) try {
-  if (!whole.trace.is_whole()) return has_same_digest_without(fault, scenario, whole, clients_done);
+struct Repetition {
+  bool is_same = false;
+  std::uint64_t events = 0;  // up to the first difference
+};
+
+Repetition repeat_without(std::size_t fault, const Scenario& scenario, const Run& whole, TrueTime clients_done) try {
+  if (!whole.trace.is_whole())
+    return {has_same_digest_without(fault, scenario, whole, clients_done), whole.counters.events};
   const std::span<const Fact> facts = whole.trace.facts();
   const auto counts = [clients_done](const Fact& fact) { return can_show_effect(fact, clients_done); };
   const bool skips_readings = only_moves_readings(scenario.faults[fault], whole.fault_begins[fault], whole);
@@ -104,34 +110,37 @@ bool is_same_without(std::size_t fault, const Scenario& scenario, const Run& who
   const auto is_same = [](const Violation& a, const Violation& b) {
     return a.check == b.check && a.at == b.at && a.lasted == b.lasted;
   };
-  return !again.given_up && next == facts.end() &&
-         std::equal(whole.violations.begin(), whole.violations.end(), again.violations.begin(), again.violations.end(),
-                    is_same);
+  return {!again.given_up && next == facts.end() && std::ranges::equal(whole.violations, again.violations, is_same),
+          again.counters.events};
 } catch (const RunError&) {
-  return false;  // the run with the fault had no error
+  return {false, whole.counters.events};  // the run with the fault had no error
 }
 
 }  // namespace
 
 std::vector<FaultEffect> fault_effects(const Scenario& scenario, const Run& run, std::uint64_t events_max,
-                                       std::span<const FaultEffect> known) {
+                                       std::optional<std::span<const FaultEffect>> known) {
   SIM_ASSERT(run.fault_begins.size() == scenario.faults.size(), "the run is one of this scenario");
-  // Each fault counts as a whole run, and so does a known one. Otherwise the split of a sweep would decide which are
-  // tested.
-  const std::uint64_t tested = std::max<std::uint64_t>(events_max / (run.counters.events + 100), 4);
+  constexpr std::uint64_t events_of_setup = 100, whole_runs_min = 4;
+  const std::uint64_t events_of_run = run.counters.events + events_of_setup;
+  const std::uint64_t budget = std::max(events_max, whole_runs_min * events_of_run);
+  std::uint64_t spent = 0;
   const UnwordedViolations unworded;
   Firings firings(run);
   const auto effect_of = [&](std::size_t i) {
-    if (i < known.size() && known[i] == FaultEffect::changed) return FaultEffect::changed;
+    if (known && i < known->size() && (*known)[i] == FaultEffect::changed) return FaultEffect::changed;
     if (firings.of(i) == Firing::never) return FaultEffect::unfired;
     if (run.fault_begins[i] > run.trace.end()) return FaultEffect::untested;
     const bool is_late = firings.of(i) == Firing::after_clients;
     // Clients that loop are never done, so it may be this fault that has stopped them.
     const bool may_have_stopped_them = is_late && has_endless_work(scenario);
     if (is_late && run.violations.empty() && !may_have_stopped_them) return FaultEffect::late;
-    if (i >= tested) return FaultEffect::untested;
-    if (!is_same_without(i, scenario, run, may_have_stopped_them ? run.trace.end() : firings.clients_done()))
-      return FaultEffect::changed;
+    // In a sweep each fault counts as a whole run, even a known one. Otherwise its split would decide which are tested.
+    if ((known ? i * events_of_run : spent) + events_of_run > budget) return FaultEffect::untested;
+    const Repetition again =
+        repeat_without(i, scenario, run, may_have_stopped_them ? run.trace.end() : firings.clients_done());
+    spent += std::min(again.events + events_of_setup, events_of_run);
+    if (!again.is_same) return FaultEffect::changed;
     return is_late ? FaultEffect::late : FaultEffect::none;
   };
   std::vector<FaultEffect> effects(scenario.faults.size());

@@ -1,6 +1,7 @@
 // Whether a fault changed a run. No rule says so: the run is repeated without the fault, up to the first difference.
 #pragma once
 
+#include <optional>
 #include <span>
 
 #include "lab/analysis/caveat_evidence.hpp"
@@ -8,9 +9,9 @@
 
 namespace lockstep::analysis {
 
-/// For each fault of the scenario. It tests as many as fit into `events_max`, but at least four. A fault that has
-/// changed another run, as `known` says, is not tested again. Needs: `run` is a simulated run of the scenario.
+/// For each fault of the scenario. It tests as many as fit into `events_max`, but at least four. In a sweep, a fault
+/// that has changed another run, as `known` says, is not tested again. Needs: `run` is a simulated run of the scenario.
 std::vector<FaultEffect> fault_effects(const Scenario& scenario, const Run& run, std::uint64_t events_max,
-                                       std::span<const FaultEffect> known = {});
+                                       std::optional<std::span<const FaultEffect>> known = std::nullopt);
 
 }  // namespace lockstep::analysis

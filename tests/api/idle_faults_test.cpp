@@ -114,6 +114,18 @@ TEST_CASE("faults past the limit are untested, and not taken to have an effect")
   CHECK(analysis::fault_effects(scenario, run(scenario), 1) == std::vector{none, none, none, none, untested});
 }
 
+TEST_CASE("a fault that shows its effect early leaves the limit to the others") {
+  Json file = Json::parse(R"({"duration": "60s", "algorithm": "set-token", "nodes": {"count": 2},
+    "populations": {"w": {"count": 1, "lock": "job", "think": "10ms", "hold": "10ms"}}})");
+  for (int i = 1; i <= 20; ++i)
+    file["faults"].push_back({{"at", std::to_string(100 * i) + "ms"}, {"pause", "w-1"}, {"for", "50ms"}});
+  file["faults"].push_back({{"at", "1s"}, {"restart", "n2"}});
+  const Scenario scenario = Simulation::parse(file.dump()).scenario();
+  std::vector expected(20, analysis::FaultEffect::changed);
+  expected.push_back(analysis::FaultEffect::none);
+  CHECK(analysis::fault_effects(scenario, run(scenario), 1) == expected);
+}
+
 TEST_CASE("a sweep has the same evidence for any split, also through a journal") {
   for (std::uint64_t seed = 1; seed <= quick::or_full<std::uint64_t>(12, 200); ++seed) {
     const SweepPlan plan{.file = "split.json", .scenario = generated_scenario(seed)};
