@@ -68,7 +68,11 @@ std::int64_t percentile(const std::vector<std::int64_t>& sorted, std::int64_t pe
 }
 
 Metrics::Metrics(std::vector<std::string> wanted) : wanted_(std::move(wanted)) {
-  for (const std::string& name : wanted_) initials_.set(static_cast<unsigned char>(name[0]));
+  for (const std::string_view name : wanted_) {
+    initials_.set(static_cast<unsigned char>(name[0]));
+    lengths_.set(name.size() % lengths_.size());
+    lengths_.set(std::min(name.rfind('/'), name.size()) % lengths_.size());  // value() reads "final.a/a" as "final.a"
+  }
 }
 
 void Metrics::add_sums(const Run& part, const Scenario& scenario, std::vector<std::string> wanted, int sign, Sums& sums) {
@@ -168,13 +172,13 @@ void Metrics::add(std::string_view name, std::int64_t value) {
 
 void Metrics::add_of(std::string_view family, std::string_view subject, std::int64_t value, std::string_view suffix) {
   if (collected_ != nullptr) return;
-  bool is_wanted = wanted_.empty();
-  for (const std::string& wanted : wanted_)
-    if (wanted[0] == family[0] && wanted.size() >= family.size())
-      is_wanted |= starts_with(std::string_view(wanted).substr(family.size()), subject) && starts_with(wanted, family);
-  if (!is_wanted) return;
+  const std::size_t length = family.size() + subject.size() + suffix.size();
+  const auto is_it = [&](std::string_view wanted) {
+    return wanted.size() >= length && starts_with(wanted.substr(family.size()), subject) && starts_with(wanted, family);
+  };
+  if (!wanted_.empty() && !(lengths_[length % lengths_.size()] && std::ranges::any_of(wanted_, is_it))) return;
   std::string name;
-  name.reserve(family.size() + subject.size() + suffix.size());
+  name.reserve(length);
   name.append(family).append(subject).append(suffix);
   if (wanted_.empty()) index_.emplace(name, all_.size());
   all_.push_back({.name = std::move(name), .value = value});
@@ -242,10 +246,6 @@ void Metrics::count_violations(const Run& run) {
   if (last) add("last_violation.at", last->ns());
   for (const std::size_t i : check_numbers()) {
     const std::string_view name = name_of(static_cast<Check>(i));
-    if (!wanted_.empty() && std::ranges::none_of(wanted_, [name](std::string_view one) {
-          return one.substr(0, one.size() - (one.ends_with(".at") ? 3 : 0)).ends_with(name);
-        }))
-      continue;
     if (wants_counts) add_of("violations.", name, by_check[i].count);
     if (wants_longest) add_of("longest.", name, by_check[i].longest.count());
     if (wants_first && by_check[i].first) add_of("first_violation.", name, by_check[i].first->ns(), ".at");

@@ -110,7 +110,7 @@ class Metrics {
   Sums* collected_ = nullptr;  // only in add_sums(), which makes no numbers
   int sign_ = 1;
   std::map<std::string, std::size_t, std::less<>> index_;  // only if all are wanted: a few are searched
-  std::bitset<256> initials_;                              // of the wanted names
+  std::bitset<256> initials_, lengths_;                    // of the wanted names; lengths modulo 256
 };
 
 /// One number, for a caller who wants no more than that.

@@ -101,6 +101,9 @@ bool Conditions::is_changed_by(const Fact& fact) const {
       return fact.at > TrueTime();
     case key_deleted:
       return is_by_operator(fact);
+    case message_delivered:
+    case command_executed:
+      return false;
     default:
       // Without a fault, only its idle timeout makes a database end a session, and no lock can prevent that.
       return is_faultless() && words_of(fact.kind).is_turn && words_of(fact.kind).mark == FactMark::cut_off &&

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 #include "algorithms/registry.hpp"
 #include "sim/services/list/services.hpp"
@@ -20,15 +21,13 @@ namespace {
 template <class Process, class Words>
 std::string grouped(const std::vector<Process>& processes, Words words) {
   std::vector<std::pair<std::string, std::vector<std::string>>> groups;
+  std::map<std::string, std::size_t> places;
   for (const Process& process : processes) {
     const std::string said = words(process);
     if (said.empty()) continue;
-    const auto same = std::find_if(groups.begin(), groups.end(), [&](const auto& group) { return group.first == said; });
-    if (same == groups.end()) {
-      groups.push_back({said, {process.name}});
-    } else {
-      same->second.push_back(process.name);
-    }
+    const auto [place, is_new] = places.try_emplace(said, groups.size());
+    if (is_new) groups.push_back({said, {}});
+    groups[place->second].second.push_back(process.name);
   }
   std::string text;
   for (const auto& group : groups) text += (text.empty() ? "" : "; ") + listed(group.second) + ": " + group.first;

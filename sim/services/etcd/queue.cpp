@@ -13,9 +13,16 @@ std::string name_of_lease(LeaseId lease) {
 
 Txn enter_queue(const std::string& prefix, LeaseId lease) {
   const std::string key = prefix + name_of_lease(lease);
+  const auto then_oldest = [&prefix](RequestOp first) {  // a list in braces would be copied
+    std::vector<RequestOp> both;
+    both.reserve(2);
+    both.push_back(std::move(first));
+    both.push_back({oldest_under(prefix)});
+    return both;
+  };
   return {.compare = {{.keys = {key}, .target = CompareTarget::create}},
-          .success = {{Put{.key = key, .lease = lease}}, {oldest_under(prefix)}},
-          .failure = {{Range{.keys = {key}}}, {oldest_under(prefix)}}};
+          .success = then_oldest({Put{.key = key, .lease = lease}}),
+          .failure = then_oldest({Range{.keys = {key}}})};
 }
 
 QueuePlace place_in(const TxnReply& reply) {

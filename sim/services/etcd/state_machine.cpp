@@ -27,7 +27,7 @@ bool before(const KeyValue& a, const KeyValue& b, SortTarget target) {
 
 // Equal ones stay in the order of their keys, whichever the order.
 void sort(std::vector<const KeyValue*>& kvs, SortOrder order, SortTarget target) {
-  if (order == SortOrder::none && target == SortTarget::key) return;
+  if (kvs.size() < 2 || (order == SortOrder::none && target == SortTarget::key)) return;
   const bool descending = order == SortOrder::descending;
   std::stable_sort(kvs.begin(), kvs.end(), [=](const KeyValue* a, const KeyValue* b) {
     return descending ? before(*b, *a, target) : before(*a, *b, target);
@@ -213,7 +213,9 @@ Result<TxnReply> StateMachine::txn(const Txn& request) {
 
 TxnReply StateMachine::execute(const Txn& request, Path::const_iterator& path) {
   TxnReply reply{.succeeded = *path++};
-  for (const RequestOp& operation : reply.succeeded ? request.success : request.failure)
+  const std::vector<RequestOp>& operations = reply.succeeded ? request.success : request.failure;
+  reply.responses.reserve(operations.size());
+  for (const RequestOp& operation : operations)
     std::visit(
         [&](const auto& one) {
           ResponseOp& response = reply.responses.emplace_back();
