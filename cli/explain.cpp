@@ -2,6 +2,7 @@
 #include "lab/search/explain/explain.hpp"
 #include "lab/input/typed_values.hpp"
 #include "lab/report/cause_lines.hpp"
+#include "lab/report/grace.hpp"
 #include "lab/report/output.hpp"
 #include "lab/report/progress.hpp"
 
@@ -10,6 +11,7 @@
 #include <CLI/CLI.hpp>
 #include <filesystem>
 
+#include "algorithms/registry.hpp"
 #include "cli/common/failure_command.hpp"
 #include "cli/common/timing_options.hpp"
 #include "cli/explain_breach.hpp"
@@ -22,6 +24,7 @@
 #include "lab/scenario/format/settings.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/scenario/program_name.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "sim/kernel/phrases.hpp"
 
 namespace lockstep {
@@ -33,6 +36,7 @@ struct ExplainArguments {
   std::string budget = "2min";
   bool details = false;
   std::size_t jobs = default_jobs();
+  std::function<bool()> is_budget_over;
 };
 
 /// The commands that repeat experiments. With a folder, each experiment is saved there.
@@ -70,7 +74,7 @@ class ExperimentCommands {
 };
 
 std::string explanation_page(const Console& console, const Explanation& explanation, const ChosenFailure& chosen,
-                             ExperimentCommands& commands) {
+                             const Summary& summary, ExperimentCommands& commands) {
   TextPage page(console, page_width_of(console));
   bool lacks_commands = false;
   const auto show = [&](const Experiment& experiment, std::string_view outcome) {
@@ -83,8 +87,6 @@ std::string explanation_page(const Console& console, const Explanation& explanat
     lacks_commands = lacks_commands || command.empty();
     if (!command.empty()) page.line("  " + styled(console, Style::faint, command));
   };
-  const Run unchanged = run(chosen.scenario);
-  Summary summary = summarise_with_cause(chosen.scenario, unchanged);
   const Mechanism mechanism = explanation.failure.mechanism;
   page.heading(mechanism == Mechanism::unknown ? "Cause" : fmt::format("Cause ({})", name_of(mechanism)));
   write_steps(page, explanation.failure.steps);
@@ -93,8 +95,8 @@ std::string explanation_page(const Console& console, const Explanation& explanat
     page.paragraph(
         fmt::format("At another timing the data is corrupted ({}). To see how, use explore with --check data.",
                     check_titles(worse->checks)));
-  const bool is_users_bug = !summary.broken.empty();
-  if (!is_users_bug) add_broken_obligation(summary, chosen.scenario, unchanged);
+  const bool is_users_bug =
+      !summary.broken.empty() && find_algorithm(chosen.scenario.algorithm.name)->terms_are_declared;
   if (!summary.broken.empty())
     page.paragraph(
         page.wording(summary.broken, summary.brief_broken) +
@@ -175,19 +177,21 @@ int explain_command(const ChosenFailure& chosen, const ExplainArguments& argumen
   if (!problems.empty()) return bad_input;
   if (const auto problem = prepare_output_folder("--save", arguments.folder))
     return refuse(context.console, "explain", *problem);
-  const Typed<Duration> budget = parse_typed_duration(arguments.budget);
-  if (budget.value.value_or(0s) <= 0s)
-    return refuse(context.console, "explain", "--budget: " + (budget.value ? "expected more than zero" : budget.error));
-  const auto should_stop = [is_interrupted = run_counter(context), stopwatch = Stopwatch(),
-                            seconds = std::chrono::duration<double>(budget.value.value_or(0s)).count()] {
-    return is_interrupted() || stopwatch.seconds() >= seconds;
+  Summary summary;  // before the experiments, which may use up the budget
+  if (!chosen.wants_json) {
+    summary = summarise_with_warnings(chosen.scenario, chosen.run);
+    add_broken_obligation(summary, chosen.scenario, chosen.run);
+  }
+  const auto should_stop = [is_interrupted = run_counter(context), &arguments] {
+    return is_interrupted() || arguments.is_budget_over();
   };
   const Explanation explanation = explain(chosen.scenario, chosen.failure,
                                           {.source = chosen.source,
                                            .should_stop = should_stop,
                                            .timing = timing,
                                            .jobs = arguments.jobs,
-                                           .checks = chosen.checks});
+                                           .checks = chosen.checks,
+                                           .run = &chosen.run});
   if (!explanation.is_complete && !context.is_interrupted())
     context.console.err << "The time budget of " << arguments.budget
                         << " ended the experiments, so some are missing. --budget sets it.\n";
@@ -196,7 +200,7 @@ int explain_command(const ChosenFailure& chosen, const ExplainArguments& argumen
   ExperimentCommands commands(chosen, arguments.folder);
   console.colour = console.colour && chosen.out.empty();
   const std::string text = chosen.wants_json ? compact_text(to_json(explanation, chosen.run_command)) + '\n'
-                                             : explanation_page(console, explanation, chosen, commands);
+                                             : explanation_page(console, explanation, chosen, summary, commands);
   if (chosen.out.empty())
     console.out << text;
   else if (const auto problem = write_output(chosen.out, FileKind::explanation, text))
@@ -229,7 +233,18 @@ Action add_explain(CLI::App& app, const CommandContext& context) {
       [arguments, context](const ChosenFailure& chosen) { return explain_command(chosen, *arguments, context); },
       [context](const ChosenFailure& chosen) { return explain_breach(chosen, context.console); });
   save->excludes("--json");
-  return action;
+  return [arguments, context, action = std::move(action)] {
+    const Typed<Duration> budget = parse_typed_duration(arguments->budget);
+    if (budget.value.value_or(0s) <= 0s)
+      return refuse(context.console, "explain",
+                    "--budget: " + (budget.value ? "expected more than zero" : budget.error));
+    arguments->is_budget_over = [stopwatch = Stopwatch(), limit = budget.value.value_or(0s)] {
+      return std::chrono::duration<double>(stopwatch.seconds()) >= limit;
+    };
+    Grace grace([&] { return context.is_interrupted() || arguments->is_budget_over(); });
+    const RunStop long_runs([&grace] { return grace.is_over(); });
+    return action();
+  };
 }
 
 }  // namespace lockstep

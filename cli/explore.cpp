@@ -148,6 +148,9 @@ class ExploreCommand {
     options_.shard = shard.value_or(Shard());
   }
 
+  /// The default budget only ends the search for further failures.
+  bool should_stop() const { return context_.is_interrupted() || (budget_ && budget_->is_over()); }
+
   void note(const std::optional<std::string>& problem) {
     if (problem) problems_.push_back(*problem);
   }
@@ -206,7 +209,8 @@ class ExploreCommand {
         });
 
     if (scenario->lock_command) lockstep::run(*scenario);  // its start, which may compile, is not part of the budget
-    explore::Budget& budget = budget_.emplace(budget_s_);
+    explore::Budget& budget =
+        budget_.emplace(budget_s_, arguments_.shard.empty() && explore::has_bounds(*scenario, options_));
     options_.is_overdue = [this] { return grace_.is_over(); };
     Progress progress(console_.err, console_.err_is_terminal && is_first, 1, "s");
     explore::Options options = options_;
@@ -244,7 +248,8 @@ class ExploreCommand {
       for (const explore::Finding& finding : replay.findings) result.add(finding);
     search.options.required_faults = options_.required_faults;
     search.options.counts_own_only = options_.counts_own_only;
-    explore::look_beyond_bounds(result, search.scenario, search.options, [this] { return context_.is_interrupted(); });
+    explore::look_beyond_bounds(result, search.scenario, search.options, [this] { return should_stop(); });
+    if (result.lacks_margins && budget_) seconds_until_stop_ = budget_->seconds();
     explore::finish(result, search.scenario, search.options);
     const explore::Report report{search, replays_, arguments_.out, seconds_until_stop_, context_.is_interrupted()};
     for (const explore::Finding& finding : result.findings) save(report.file_of(finding), finding.scenario, search);
@@ -267,8 +272,7 @@ class ExploreCommand {
   std::optional<double> budget_s_;
   double seconds_until_stop_ = 0;
   std::optional<explore::Budget> budget_;
-  /// The default budget only ends the search for further failures.
-  Grace grace_{[this] { return context_.is_interrupted() || (budget_s_ && budget_->is_spent()); }};
+  Grace grace_{[this] { return should_stop(); }};
   std::vector<explore::Replay> replays_;
   std::vector<std::string> problems_;
 };

@@ -1,6 +1,7 @@
 // `lockstep shrink`: a smaller scenario that fails for the same reason.
 #include "lab/search/shrink/shrink.hpp"
 #include "lab/report/cause_lines.hpp"
+#include "lab/report/grace.hpp"
 #include "lab/report/output.hpp"
 #include "lab/scenario/format/outside_files.hpp"
 
@@ -14,6 +15,7 @@
 #include "lab/report/text_page.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/scenario/program_name.hpp"
+#include "lab/scenario/run_stop.hpp"
 
 namespace lockstep {
 namespace {
@@ -42,15 +44,25 @@ std::string shrunk_page(const Console& console, const Shrunk& shrunk, const Fail
   return page.take();
 }
 
+/// After Ctrl-C, a scenario that is still long gets no cause.
+Failure with_cause_in(const Scenario& scenario, const Failure& original) try {
+  Failure failure = original;
+  const Run small = run(scenario);
+  for (const Failure& one : failures_in(small))
+    if (one.mechanism == original.mechanism) failure = with_tested_cause(scenario, small, one);
+  return failure;
+} catch (const RunStopped&) {
+  return original;
+}
+
 int shrink_command(const ChosenFailure& chosen, bool faults_only, const CommandContext& context) {
   const Console& console = context.console;
+  Grace grace(context.is_interrupted);
+  const RunStop long_runs([&grace] { return grace.is_over(); });
   const Shrunk shrunk =
       shrink(chosen.scenario, chosen.failure, {.faults_only = faults_only, .should_stop = run_counter(context)});
-  Failure failure = chosen.failure;
-  const Run small = run(shrunk.scenario);
-  for (const Failure& one : failures_in(small))
-    if (one.mechanism == chosen.failure.mechanism) failure = with_tested_cause(shrunk.scenario, small, one);
-  Json saved = to_json(with_expectations(shrunk.scenario));
+  const Failure failure = with_cause_in(shrunk.scenario, chosen.failure);
+  Json saved = to_json(with_expectations(shrunk.scenario, shrunk.violated));
   if (!chosen.out.empty())
     if (const auto problem = write_scenario(chosen.out, saved, chosen.scenario.file))
       return refuse(console, "shrink", *problem);

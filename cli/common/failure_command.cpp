@@ -64,10 +64,8 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
   const std::string input = shell_word(arguments.path.starts_with('-') ? "./" + arguments.path : arguments.path) +
                             parsed.options.changes + lock_command_flag(scenario.lock_command) +
                             (parsed.options.seed ? fmt::format(" --seed {}", scenario.seed) : "");
-  const Run done = [&] {
-    const RunStop long_run(context.is_interrupted);
-    return run(scenario);
-  }();
+  std::optional<RunStop> long_run(context.is_interrupted);
+  const Run done = run(scenario);
   const std::vector<Failure> failures = failures_in(done);
   auto chosen = std::find_if(failures.begin(), failures.end(), [&](const Failure& one) {
     return arguments.check.empty() || name_of(one.mechanism) == arguments.check ||
@@ -77,13 +75,14 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
     chosen = std::find_if(failures.begin(), failures.end(), [&](const Failure& one) {
       return name_of(with_tested_cause(scenario, done, one).mechanism) == arguments.check;
     });
+  long_run.reset();
   int status = expectation_failed;
   if (chosen != failures.end())
-    status = work({scenario, *source, *chosen, program_name() + " run " + input, arguments.json, arguments.out,
+    status = work({scenario, *source, done, *chosen, program_name() + " run " + input, arguments.json, arguments.out,
                    analysis::checks_named(arguments.check)});
   else if (const std::string broken = failures.empty() ? summarise_with_cause(scenario, done).broken : "";
            !broken.empty() && on_breach && arguments.check.empty())
-    status = on_breach({scenario, *source, {}, program_name() + " run " + input, arguments.json, arguments.out});
+    status = on_breach({scenario, *source, done, {}, program_name() + " run " + input, arguments.json, arguments.out});
   else if (!broken.empty())
     console.err << fmt::format("{}\nNothing to {} beyond that: this run has no violation.\n",
                                fmt::join(wrapped(plain(broken), page_width_of(console)), "\n"), arguments.command);

@@ -11,6 +11,7 @@ namespace lockstep {
 struct ChosenFailure {
   Scenario scenario;  ///< with --with and --seed applied
   Json source;        ///< its file, with --with applied
+  const Run& run;
   Failure failure;
   std::string run_command;  ///< repeats the run
   bool wants_json = false;

@@ -76,8 +76,13 @@ bool corrupts_data(const CheckSet& checks) {
 }
 
 Scenario with_expectations(Scenario scenario) {
+  const CheckSet violated = violated_checks(run(scenario));
+  return with_expectations(std::move(scenario), violated);
+}
+
+Scenario with_expectations(Scenario scenario, const CheckSet& violated) {
   scenario.expect = {};
-  scenario.expect.sometimes = listed_checks(violated_checks(run(scenario)));
+  scenario.expect.sometimes = listed_checks(violated);
   scenario.lesson.clear();
   scenario.exercise.clear();
   scenario.answer.clear();

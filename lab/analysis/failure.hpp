@@ -51,5 +51,7 @@ bool corrupts_data(const CheckSet& checks);
 /// Runs the scenario, replaces its expectations by the checks that it violates, and drops lesson, exercise and answer.
 /// Errors: TooMuchWork.
 Scenario with_expectations(Scenario scenario);
+/// For a caller that knows those checks.
+Scenario with_expectations(Scenario scenario, const CheckSet& violated);
 
 }  // namespace lockstep

@@ -8,6 +8,7 @@
 #include "lab/report/text_page.hpp"
 #include "lab/scenario/format/write.hpp"
 #include "lab/search/explain/explain.hpp"
+#include "lab/search/explore/budget.hpp"
 #include "lab/search/explore/margins.hpp"
 #include "lab/search/explore/report.hpp"
 
@@ -65,15 +66,17 @@ ExploreResult Simulation::explore(const ExploreSettings& settings) const {
   explore::Exploration search{.scenario = scenario(), .options = search_options(settings, scenario())};
   api::Callbacks callbacks(settings.progress, settings.is_cancelled);
   const auto is_cancelled = [&] { return callbacks.should_stop(); };
-  if (settings.progress)
-    search.options.progress = [&](const explore::Result& so_far) { callbacks.report({so_far.runs()}); };
-  search.options.should_stop = [&, stopwatch = Stopwatch()] {
-    return is_cancelled() ||
-           std::chrono::duration<double>(stopwatch.seconds()) >= settings.budget.value_or(Duration::max());
+  explore::Budget budget(std::chrono::duration<double>(settings.budget.value_or(Duration::max())).count(),
+                         explore::has_bounds(search.scenario, search.options));
+  search.options.progress = [&](const explore::Result& so_far) {
+    budget.note(so_far, search.options);
+    if (settings.progress) callbacks.report({so_far.runs()});
   };
+  search.options.should_stop = [&] { return is_cancelled() || budget.is_spent(); };
   search.options.finishes = false;
   search.result = explore::search(search.scenario, search.options);
-  explore::look_beyond_bounds(search.result, search.scenario, search.options, is_cancelled);
+  explore::look_beyond_bounds(search.result, search.scenario, search.options,
+                              [&] { return is_cancelled() || budget.is_over(); });
   explore::finish(search.result, search.scenario, search.options);
   const explore::Result& found = search.result;
   if (found.menu.empty())

@@ -147,10 +147,15 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   return summary;
 }
 
-Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
+Summary summarise_with_warnings(const Scenario& scenario, const Run& run) {
   Summary summary = summarise(scenario, run);
   for (const analysis::Caveat& caveat : summary.caveats)
     if (needs_warning(caveat) && &caveat != opening_caveat(summary.caveats, summary.verdict)) warn_of(caveat, summary);
+  return summary;
+}
+
+Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
+  Summary summary = summarise_with_warnings(scenario, run);
   if (run.trace.is_whole()) summary.timeline = text_timeline(run);
   add_cause(summary, scenario, run);
   return summary;

@@ -92,6 +92,8 @@ struct Summary {
 inline constexpr std::size_t violations_kept = 10;
 
 Summary summarise(const Scenario& scenario, const Run& run);
+/// With the caveats among its warnings.
+Summary summarise_with_warnings(const Scenario& scenario, const Run& run);
 /// For the page about one run. Finding the cause repeats the run.
 Summary summarise_with_cause(const Scenario& scenario, const Run& run);
 /// Only the part of that which finds the cause, and what obligation a user's lock has broken.

@@ -15,7 +15,8 @@ RunStop::RunStop(std::function<bool()> should_stop)
 RunStop::~RunStop() { innermost_stop = outer_; }
 
 void RunStop::throw_if_wanted() {
-  if (innermost_stop != nullptr && innermost_stop->should_stop_()) throw RunStopped();
+  for (const RunStop* stop = innermost_stop; stop != nullptr; stop = stop->outer_)
+    if (stop->should_stop_()) throw RunStopped();
 }
 
 }  // namespace lockstep

@@ -1,6 +1,7 @@
 // Ends whatever run a thread is in, however deep in an analysis that was started.
 #pragma once
 
+#include <cstddef>
 #include <functional>
 
 namespace lockstep {
@@ -17,6 +18,10 @@ class RunStop {
   ~RunStop();
 
   static void throw_if_wanted();
+  /// For a loop over a trace, which asks seldom.
+  static void throw_if_wanted_at(std::size_t fact) {
+    if (fact % 16'384 == 16'383) throw_if_wanted();
+  }
 
  private:
   std::function<bool()> should_stop_;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "lab/analysis/account/derivation.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/raft_facts.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -33,6 +34,7 @@ class RequestReader {
   void read() {
     std::span<const Detail> details = run_.trace.details();
     for (now_ = 0; now_ < facts_.size(); ++now_) {
+      RunStop::throw_if_wanted_at(now_);
       for (; !details.empty() && details.front().fact <= now_; details = details.subspan(1)) take(details.front());
       take(facts_[now_]);
     }

@@ -11,8 +11,10 @@
 
 #include "lab/analysis/index/key_deadline.hpp"
 #include "lab/analysis/index/wording.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/application_facts.hpp"
+#include "sim/trace/flat_index.hpp"
 
 namespace lockstep::exports {
 namespace {
@@ -28,14 +30,15 @@ class Teller {
   void tell() {
     const std::span<const Fact> facts = trace_.facts();
     take_holds();
-    for (std::size_t i = 0; i < facts.size(); ++i) take(facts[i], i);
+    for (std::size_t i = 0; i < facts.size(); ++i) {
+      RunStop::throw_if_wanted_at(i);
+      take(facts[i], i);
+    }
     close_everything();
     find_overlaps();
   }
 
  private:
-  using Direction = std::pair<MessageId, ProcessId>;  // a request and its reply differ in the sender
-
   void take(const Fact& fact, std::size_t index) {
     switch (fact.kind) {
       case FactKind::started:
@@ -120,8 +123,8 @@ class Teller {
         take_link_change(fact);
         break;
       case FactKind::command_executed:
-        if (auto at = request_of_.find(fact.message); at != request_of_.end())
-          story_.exchanges[at->second].executed = fact.at;
+        if (const std::size_t* const at = request_of_.find({fact.message.value}))
+          story_.exchanges[*at].executed = fact.at;
         break;
       case FactKind::key_set:
         take_key_set(fact, index);
@@ -264,7 +267,7 @@ class Teller {
     trip.sent = fact.at;
     trip.sent_fact = index;
     const std::size_t number = story_.trips.size();
-    trip_of_[{fact.message, fact.process}] = number;
+    trip_of_[{fact.message.value, fact.process.value}] = number;
     story_.trips.push_back(std::move(trip));
     if (fact.outcome == Outcome::none && !is_message(fact.operation)) {
       Exchange exchange;
@@ -273,25 +276,25 @@ class Teller {
       exchange.server = fact.peer;
       exchange.trip = number;
       exchange.life = {fact.at, TrueTime::max()};
-      request_of_[fact.message] = story_.exchanges.size();
+      request_of_[{fact.message.value}] = story_.exchanges.size();
       story_.exchanges.push_back(exchange);
-    } else if (auto asked = request_of_.find(fact.message); asked != request_of_.end()) {
-      story_.exchanges[asked->second].reply = number;
+    } else if (const std::size_t* const asked = request_of_.find({fact.message.value})) {
+      story_.exchanges[*asked].reply = number;
       // A host that resets the connection has got the request, though no server has read it.
-      if (Trip& request = story_.trips[story_.exchanges[asked->second].trip]; request.arrivals.empty())
+      if (Trip& request = story_.trips[story_.exchanges[*asked].trip]; request.arrivals.empty())
         request.arrivals.push_back(fact.at);
     }
   }
 
   Trip* trip_of(MessageId message, ProcessId sender) {
-    auto found = trip_of_.find({message, sender});
-    return found == trip_of_.end() ? nullptr : &story_.trips[found->second];
+    const std::size_t* const found = trip_of_.find({message.value, sender.value});
+    return found == nullptr ? nullptr : &story_.trips[*found];
   }
 
   void end_request(const Fact& fact, Exchange::End end) {
-    auto found = request_of_.find(fact.message);
-    if (found == request_of_.end()) return;
-    Exchange& request = story_.exchanges[found->second];
+    const std::size_t* const found = request_of_.find({fact.message.value});
+    if (found == nullptr) return;
+    Exchange& request = story_.exchanges[*found];
     if (request.life.end != TrueTime::max()) return;  // a reply that comes after the client gave up
     request.life.end = fact.at;
     request.end = end;
@@ -587,8 +590,8 @@ class Teller {
   std::map<std::pair<ProcessId, ClockKind>, std::int64_t> told_rate_;
   std::map<std::pair<ProcessId, Condition::Trouble>, std::size_t> open_conditions_;
   std::map<ProcessId, std::int64_t> slowdowns_;  // in thousandths; they outlast a restart
-  std::map<Direction, std::size_t> trip_of_;
-  std::map<MessageId, std::size_t> request_of_;
+  FlatIndex<std::size_t> trip_of_;     // by message and sender, in which a request and its reply differ
+  FlatIndex<std::size_t> request_of_;  // by message
   std::map<OpenCut, TrueTime> open_cuts_;
   std::map<Cut::Link, OpenChange> open_changes_;
   std::map<KeyPlace, OpenKey> open_keys_;

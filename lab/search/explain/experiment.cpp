@@ -100,7 +100,7 @@ Experimenter::Experimenter(const Scenario& scenario, const Failure& failure, con
       failure_(failure),
       options_(options),
       source_(options.source.is_null() ? to_json(scenario) : options.source),
-      baseline_(run(scenario)),
+      baseline_(options.run != nullptr ? *options.run : own_baseline_.emplace(run(scenario))),
       originals_(failures_in(baseline_)),
       has_breach_(analysis::breach_of_script(scenario, baseline_).has_value()) {}
 

@@ -51,7 +51,8 @@ class Experimenter {
   const Failure& failure_;
   const ExplainOptions& options_;
   Json source_;
-  Run baseline_;
+  std::optional<Run> own_baseline_;
+  const Run& baseline_;
   std::vector<Failure> originals_;
   bool has_breach_;  // then one bug may show as several mechanisms
   std::uint64_t runs_ = 1;

@@ -8,6 +8,7 @@
 #include "lab/analysis/cause/tested_cause.hpp"
 #include "lab/analysis/verdict.hpp"
 #include "lab/scenario/format/settings.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "lab/search/explain/bounds.hpp"
 #include "lab/search/explain/declared_options.hpp"
 #include "lab/search/explain/remedies.hpp"
@@ -31,6 +32,20 @@ class FailureExplainer {
     const analysis::Verdict verdict = analysis::verdict_of(scenario_, lab_.baseline());
     result_.verdict = verdict.conclusion;
     result_.brief_verdict = verdict.brief_conclusion;
+    try {
+      experiment();
+      result_.is_complete = !lab_.is_stopped();
+    } catch (const RunStopped&) {
+      result_.is_complete = false;
+    }
+    result_.runs += lab_.runs() + (search_ ? search_->runs() : 0);
+    if (search_) result_.search_runs_max = search_->runs_max();
+    if (search_ && result_.timing.empty()) result_.timing = search_->timing();
+    return std::move(result_);
+  }
+
+ private:
+  void experiment() {
     needed_ = needed_faults();
     search_.emplace(scenario_, failure_, options_, lab_, needed_);
     for (const Variable& variable : variables_of(scenario_, lab_.source(), lab_.baseline(), failure_, needed_))
@@ -38,15 +53,9 @@ class FailureExplainer {
     for (const std::vector<Experiment>& variants : candidate_remedies(scenario_, lab_.source(), failure_))
       try_remedy(variants);
     if (failure_.mechanism != Mechanism::uncaught_exception) try_declared_options();
-    result_.search_runs_max = search_->runs_max();
     result_.worse = search_->worse_failure();
-    result_.runs += lab_.runs() + search_->runs();
-    if (result_.timing.empty()) result_.timing = search_->timing();
-    result_.is_complete = !lab_.is_stopped();
-    return std::move(result_);
   }
 
- private:
   std::vector<std::size_t> needed_faults() {
     std::vector<std::size_t> needed;
     const std::vector<std::string> lines = fault_texts(scenario_);

@@ -126,9 +126,11 @@ struct ExplainOptions {
   std::size_t jobs = 1;                 ///< threads of the searches, which take turns in `should_stop`
   CheckSet checks{};                    ///< of the failure, whose thresholds are wanted; none: the first to begin
   bool seeks_bounds = true;             ///< false: thresholds are those of this schedule, whatever the timing
+  const Run* run = nullptr;             ///< of the unchanged scenario, if the caller has it
 };
 
-/// Needs: `failure` is one of the scenario's. Errors: TooMuchWork, from the unchanged scenario only.
+/// Needs: `failure` is one of the scenario's. Errors: TooMuchWork, from the unchanged scenario only; RunStopped, before
+/// the cause is known.
 Explanation explain(const Scenario& scenario, const Failure& failure, const ExplainOptions& options = {});
 
 // explain_words.cpp

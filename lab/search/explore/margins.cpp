@@ -108,12 +108,16 @@ Margin margin_of(const Asked& asked, BoundSearch search, bool has_pairs) {
 
 }  // namespace
 
+bool has_bounds(const Scenario& scenario, const Options& options) {
+  // A real library is too slow for so many runs, and the solver would replace the scenario's own choices.
+  return !options.only_expectations && scenario.algorithm.name != command_algorithm && scenario.choices.empty() &&
+         !asked_bounds(scenario, options).empty();
+}
+
 void look_beyond_bounds(Result& result, const Scenario& scenario, const Options& options,
                         const std::function<bool()>& should_stop) {
-  // A real library is too slow for so many runs, and the solver would replace the scenario's own choices.
   if (result.violations() > 0 || !result.incidents.empty() || !result.no_progress.empty() ||
-      options.only_expectations || scenario.algorithm.name == command_algorithm || !scenario.choices.empty() ||
-      asked_bounds(scenario, options).empty())
+      !has_bounds(scenario, options))
     return;
   Options as_run = options;
   as_run.horizon = result.horizon;
@@ -131,7 +135,10 @@ void look_beyond_bounds(Result& result, const Scenario& scenario, const Options&
       continue;
     Margin margin = margin_of(asked, BoundSearch(std::move(problem)), has_pairs);
     if (!margin.nearest || margin.nearest->run.value > margin.bound) {
-      if (should_stop && should_stop()) return;
+      if (should_stop && should_stop()) {
+        result.lacks_margins = result.is_cut_short = true;
+        return;
+      }
       if (margin.nearest) margin.faults = added_faults(margin.nearest->run.scenario, scenario);
       result.margins.push_back(std::move(margin));
       continue;

@@ -115,6 +115,8 @@ analysis::Verdict verdict_of(const Scenario& scenario, const Options& options, c
   else if (!result.is_complete(std::min<std::size_t>(result.coverage.size(), 1)))
     basis.gap = result.races.is_complete() ? "the search of single faults is not complete"
                                            : "the search for races is not complete";
+  else if (result.lacks_margins)
+    basis.gap = "the search for the worst timing within your bounds is not complete";
   Scenario as_run = scenario;
   as_run.duration = result.horizon;
   analysis::Verdict verdict = analysis::verdict_of(as_run, basis);

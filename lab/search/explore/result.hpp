@@ -121,6 +121,7 @@ struct Result {
   /// The best of all runs, for each of the scenario's faults. Empty in journals before 0.9.0.
   std::vector<Firing> firings{};
   std::vector<Margin> margins{};  ///< see margins.hpp; they are found after the shards are merged
+  bool lacks_margins = false;     ///< their search was stopped
 
   /// Of the suite, that the finding comes from; nullptr: the scenario's own.
   const analysis::Program* program_of(const Finding& finding) const;

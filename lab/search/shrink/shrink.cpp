@@ -8,6 +8,7 @@
 #include "lab/scenario/format/fault_names.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/write.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "lab/search/shrink/edits.hpp"
 #include "sim/services/list/services.hpp"
 
@@ -64,6 +65,16 @@ class Shrinker {
     const std::optional<Failure> found = failure_in(run_);
     if (!found) return result(true);
     violation_ = found->violation;
+    try {
+      reduce();
+    } catch (const RunStopped&) {
+      is_stopped_ = true;
+    }
+    return result(!is_stopped_);
+  }
+
+ private:
+  void reduce() {
     if (!options_.faults_only) {
       best_.expect = {};  // these may name clients and numbers that are about to change
       best_.question.clear();
@@ -79,17 +90,17 @@ class Shrinker {
       if (!options_.faults_only) round_world();
     }
     if (!options_.faults_only) attempt(Edit::structure, give_usual_names);
-    return result(!is_stopped_);
   }
 
- private:
   /// Reading costs several runs, so a candidate that is sure to be runnable is read only after it has failed.
   enum class Edit : std::uint8_t { runnable, structure };
   using Change = std::function<void(Scenario&)>;
   using Removal = std::function<void(Scenario&, std::size_t first, std::size_t count)>;
   using Field = std::function<Distribution&(Scenario&)>;
 
-  Shrunk result(bool is_complete) const { return {best_, runs_, removed_parts(original_, best_), is_complete}; }
+  Shrunk result(bool is_complete) const {
+    return {best_, runs_, removed_parts(original_, best_), is_complete, violated_};
+  }
   const Violation& violation() const { return run_.violations[violation_]; }
   Duration violation_end() const { return violation().at.since_zero() + violation().lasted; }
   std::size_t own_clients() const { return best_.jobs ? best_.jobs->first_worker : best_.clients.size(); }

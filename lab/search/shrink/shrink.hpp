@@ -14,6 +14,7 @@ struct Shrunk {
   std::uint64_t runs = 0;
   std::vector<std::string> removed;  ///< "2 of 3 faults", "4 of 5 nodes"
   bool is_complete = false;          ///< no further reduction applies; false if it was stopped first
+  CheckSet violated{};               ///< by a run of `scenario`
 };
 
 /// Any of the functions may be empty.
@@ -28,7 +29,7 @@ struct ShrinkOptions {
 /// Removes faults, clients, nodes and steps, then rounds numbers. Every reduction keeps the failure's check, mechanism
 /// and consequences, violates no further check, and still needs a fault if the original did, unless that fault only
 /// shifted a client in time. The result is a local minimum. A scenario that does not have this failure comes back
-/// unchanged. Errors: TooMuchWork, from the original scenario only.
+/// unchanged. Errors: TooMuchWork and RunStopped, from the original scenario only.
 Shrunk shrink(const Scenario& scenario, const Failure& failure, const ShrinkOptions& options = {});
 
 }  // namespace lockstep

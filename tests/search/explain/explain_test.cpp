@@ -4,6 +4,7 @@
 
 #include "cli/common/command_line.hpp"
 #include "cli/common/commands.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "lab/search/explain/experiment.hpp"
 #include "scenarios.hpp"
 #include "tests/support/quick.hpp"
@@ -105,6 +106,19 @@ TEST_CASE("a threshold is exact to a microsecond") {
   CHECK(command_of(pause.failing, "run x") == "run x --with /faults/0/for=5.995991s");
   CHECK(explanation.without_fault.at(0).effect == Effect::no_violation);
   CHECK(explanation.without_fault.at(1).effect == Effect::still_fails);
+}
+
+TEST_CASE("a stop inside an experiment's run keeps the cause") {
+  const Scenario scenario = two_writers("{}", R"({"at": "2s", "pause": "a", "for": "20s"},
+                                                 {"at": "1s", "step_clock": "b", "by": "1s"})");
+  bool has_experiments = false;
+  const RunStop stop([&has_experiments] { return has_experiments; });
+  const RunStop inner([] { return false; });
+  const auto go_on = [&has_experiments] { return !(has_experiments = true); };
+  const Explanation explanation = explain(scenario, worst_failure(scenario), {.should_stop = go_on});
+  CHECK_FALSE(explanation.is_complete);
+  CHECK(explanation.failure.mechanism == Mechanism::paused_past_expiry);
+  CHECK(explanation.thresholds.empty());
 }
 
 TEST_CASE("a drift and a slowdown have thresholds") {

@@ -73,6 +73,18 @@ TEST_CASE("a search fails just above a bound, and passes just below", "[explore]
   for (const PaperBound& paper : quick::sample(paper_bounds(4), 11)) check_both_sides(paper, 1, beyond);
 }
 
+TEST_CASE("a search that is stopped before it has found the worst timing is no pass", "[explore][margins]") {
+  const PaperBound paper = paper_bounds(4).front();
+  const Scenario scenario = scenario_from(paper.scenario);
+  Options options = paper.options(0.5);
+  options.max_faults = 0;
+  options.finishes = false;
+  Result result = search(scenario, options);
+  REQUIRE(verdict_of(scenario, options, result).passed());
+  look_beyond_bounds(result, scenario, options, [] { return true; });
+  CHECK(verdict_of(scenario, options, result).result == analysis::TestResult::not_tested);
+}
+
 TEST_CASE("the same for whole searches, other parameters and five seeds", "[explore][margins][exhaustive]") {
   const auto whole = [](const Scenario& scenario, Options options) {
     options.random_runs = usual_random_runs(scenario, options);
