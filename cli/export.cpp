@@ -7,6 +7,7 @@
 
 #include "lab/analysis/whole_run.hpp"
 #include "lab/input/input_log.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "sim/kernel/assert.hpp"
 #include "cli/common/commands.hpp"
 #include "cli/common/run_options.hpp"
@@ -138,6 +139,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
 
   set_replay_hint(
       program_name() + fmt::format(" run {} --seed {}", scenario->file + lock_command_flag(context.lock_command()), parsed.options.seed.value_or(scenario->seed)));
+  const RunStop long_run(context.is_interrupted);
   RunOptions detailed = parsed.options;
   detailed.records_details = true;
   const bool is_picture = wanted.format == ExportFormat::svg || wanted.format == ExportFormat::html || needs_fonts(wanted.format);
@@ -150,6 +152,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
   const std::string content = needs_fonts(wanted.format)
                                   ? context.draw_figure(*scenario, done, wanted.occasion, kind)
                                   : export_run(*scenario, done, wanted.format, wanted.occasion);
+  RunStop::throw_if_wanted();
   if (file.empty()) {
     console.out << content;
     console.out.flush();

@@ -9,6 +9,7 @@
 #include "lab/input/problem.hpp"
 #include "lab/report/output.hpp"
 #include "lab/scenario/batch.hpp"
+#include "lab/sweep/experiment/whole_file.hpp"
 #include "lab/sweep/report/journal.hpp"
 #include "lab/sweep/report/stored_sweep.hpp"
 
@@ -81,7 +82,8 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
     report.incomplete = "Incomplete: " + missing + ".";
   }
   SweepResults results(*options.output, false);
-  results.add(report, default_jobs(), context.is_interrupted);
+  report.own_run = experiment::judge_own_run(report.plan, report.provenance.empty(), default_jobs(), context.is_interrupted);
+  results.add(report);
   problem = publish(*options.output, report, console);
   console.out << results.closing();
   const ExitStatus status = results.finish(console);

@@ -22,6 +22,7 @@
 #include "lab/scenario/program_name.hpp"
 #include "lab/scenario/variant.hpp"
 #include "lab/scenario/batch.hpp"
+#include "lab/sweep/experiment/whole_file.hpp"
 #include "lab/sweep/ranks/ranks.hpp"
 #include "lab/sweep/report/journal.hpp"
 #include "lab/sweep/report/program_version.hpp"
@@ -275,7 +276,10 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
   progress.begin_at(static_cast<std::size_t>(schedule.runs_done()));
   if (request.budget) progress.end_after(static_cast<double>(request.budget->count()) / 1e9);
   const Stopwatch stopwatch;
-  bool out_of_budget = false, was_interrupted = false;
+  const auto is_out_of_budget = [&] {
+    return request.budget && stopwatch.seconds() * 1e9 >= static_cast<double>(request.budget->count());
+  };
+  bool was_interrupted = false;
   CrewWatcher watcher;
   watcher.keep = [&](const SweepTask& task, const Batch& batch) -> std::optional<std::string> {
     if (!writer.is_open()) return std::nullopt;
@@ -288,11 +292,14 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
   };
   watcher.should_stop = [&] {
     was_interrupted = was_interrupted || context.is_interrupted();
-    out_of_budget = out_of_budget ||
-                    (request.budget && stopwatch.seconds() * 1e9 >= static_cast<double>(request.budget->count()));
-    return was_interrupted || out_of_budget;
+    return was_interrupted || is_out_of_budget();
   };
   if (ranks) ranks->share(plan, points);
+  // First, since a budget leaves no time afterwards.
+  std::vector<JudgedExpectation> own_run;
+  if (request.shard.n == 1)
+    own_run = experiment::judge_own_run(plan, !only_reports, request.jobs,
+                                        [&] { return context.is_interrupted() || is_out_of_budget(); });
   const CrewEnd end = work_off(plan, points, schedule, request.jobs, watcher, ranks);
   progress.clear();
   if (!end.error.empty()) return refuse(end.error);
@@ -311,6 +318,7 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
 
   SweepReport report =
       only_reports ? stored_report(journal, plan, stored, schedule) : report_of(plan, points, schedule, LOCKSTEP_VERSION);
+  report.own_run = std::move(own_run);
   if (end.stopped)
     report.incomplete =
         fmt::format("Incomplete: {} after {} of {} runs.", was_interrupted ? "interrupted" : "the time budget ran out",
@@ -387,7 +395,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
 
   bool has_lost_file = false;
   const auto conclude = [&](SweepReport& report) {
-    results.add(report, request->jobs, context.is_interrupted);
+    results.add(report);
     if (is_folder && !output.json && !output.details) return;
     if (const std::optional<std::string> failed = publish(output, report, console)) has_lost_file = refuse(*failed) == bad_input;
     if (is_folder && !output.json && !output.quiet) console.out << "\n";

@@ -7,6 +7,7 @@
 #include <array>
 #include <ostream>
 
+#include "lab/analysis/whole_run.hpp"
 #include "lab/input/file_names.hpp"
 #include "cli/common/export_run.hpp"
 #include "lab/input/problem.hpp"
@@ -54,7 +55,8 @@ std::vector<RunPicture> pictures_of(const SweepReport& report) {
     ++tries;
     const std::uint64_t replication = report.figures[i].checks[check].examples.front();
     const Scenario& scenario = report.points[i].scenario;
-    const Run one = run(scenario, {.seed = replication_seed(scenario.seed, replication), .until = report.plan.until});
+    const Run one = analysis::run_to_show(
+        scenario, {.seed = replication_seed(scenario.seed, replication), .until = report.plan.until}, limits::facts_of_picture);
     std::string svg = export_run(scenario, one, ExportFormat::svg);
     if (svg.size() > bytes_max) continue;
     bytes += svg.size();

@@ -12,13 +12,11 @@
 #include "lab/report/text_page.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/sweep/experiment/results.hpp"
-#include "lab/sweep/experiment/whole_file.hpp"
 
 namespace lockstep {
 
-void SweepResults::add(SweepReport& report, std::size_t jobs, const std::function<bool()>& is_interrupted) {
+void SweepResults::add(SweepReport& report) {
   report.rules = {.is_strict = output_.strict, .is_in_suite = is_folder_ || !output_.junit.empty()};
-  experiment::add_own_run(report, jobs, is_interrupted);
   Row& row = rows_.emplace_back(
       Row{.file = report.plan.file, .verdict = experiment::test_verdict(report), .command = command_of(report.plan)});
   row.answer = report.incomplete.empty() ? "" : report.incomplete + ' ';

@@ -10,8 +10,8 @@ class SweepResults {
  public:
   SweepResults(const SweepOutput& output, bool is_folder) : output_(output), is_folder_(is_folder) {}
 
-  /// First completes the report with what the file expects beside the sweep.
-  void add(SweepReport& report, std::size_t jobs, const std::function<bool()>& is_interrupted);
+  /// Gives the report the rules of this command's verdict. Needs: its `own_run` is judged.
+  void add(SweepReport& report);
   /// A file that could not be run.
   void add_error(const std::string& file, const std::string& problems);
 

@@ -80,7 +80,7 @@ SweepResult Simulation::sweep(const SweepSettings& settings) const {
   if (cancelled)
     report.incomplete =
         fmt::format("Incomplete: cancelled after {} of {} runs.", schedule.runs_done(), schedule.runs_planned());
-  experiment::add_own_run(report, jobs, [cancelled] { return cancelled; });
+  if (!cancelled) report.own_run = experiment::judge_own_run(plan, true, jobs, [] { return false; });
   const analysis::TestVerdict test = experiment::test_verdict(report);
   const analysis::Verdict verdict = report.verdict();
   std::string blocked;

@@ -111,6 +111,14 @@ status 0 "$lockstep" sweep paused.json --until-width 0.1 --json
 says out '"finished":"narrow enough"'
 status 0 "$lockstep" sweep paused.json --runs 1000000000 --budget 200ms
 says out "the time budget ran out"
+cat >endless.json <<'STORY'
+{"duration": "1000h", "algorithm": "set-token", "expect": {"numbers": {"refusals": "== 0"}},
+ "populations": {"p": {"count": 2, "lock": "a", "hold": "5ms", "think": "20ms"}}}
+STORY
+status 2 "$lockstep" sweep endless.json --budget 1ms --junit endless.xml
+says out "Nothing was measured."
+says endless.xml "only 0 of 1000 runs are done"
+says endless.xml "it was stopped"
 
 # --- numbers ---
 status 0 "$lockstep" sweep paused.json --runs 100 --estimate "violations > 0" --estimate acquisitions

@@ -8,6 +8,7 @@
 
 #include "algorithms/user/user_locks.hpp"
 #include "lab/analysis/contract/lock_judge.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "sim/check/client_crash.hpp"
 #include "sim/check/words.hpp"
 #include "sim/services/list/services.hpp"
@@ -40,6 +41,7 @@ class RunJudge {
     hearing_.brief_times = std::move(brief_times);
     const std::span<const Fact> facts = trace_.facts();
     for (std::size_t& i = hearing_.index; i < facts.size() && !hearing_.breach; ++i) {
+      RunStop::throw_if_wanted_at(i);
       hearing_.now = facts[i].at;
       take(facts[i]);
       for (; !violations_.empty() && violations_.begin()->first <= i; violations_.erase(violations_.begin()))
@@ -81,13 +83,31 @@ class RunJudge {
     return locks_.try_emplace(lock, hearing_).first->second;
   }
 
+  template <class Visit>
+  void for_each_lock(Visit visit) {
+    for (auto& [lock, judge] : locks_) {
+      hearing_.lock = lock;
+      visit(judge);
+    }
+  }
+
+  /// A partition has an event for each link, and all but its first are no news to a lock.
+  bool continues_link_fault(const Fact& fact) const {
+    if (fact.kind != FactKind::link_cut && fact.kind != FactKind::link_healed && fact.kind != FactKind::link_changed)
+      return false;
+    const Fact* const before = hearing_.index > 0 ? &trace_.facts()[hearing_.index - 1] : nullptr;
+    return before != nullptr && before->kind == fact.kind && before->at == fact.at;
+  }
+
   void take(const Fact& fact) {
     // Without requests, only time shows that the command of a write has ended.
     if (!trace_.observed().requests && fact.at - written_at_ > trace_.precision()) judge_expiry();
     Conditions& conditions = hearing_.conditions;
     if (conditions.is_changed_by(fact) || fact.kind == FactKind::ended) {
-      for (const auto& entry : locks_) judge_of(entry.first).let_time_pass();
-      for (const auto& entry : locks_) judge_of(entry.first).on_fault(fact);
+      if (!continues_link_fault(fact)) {
+        for_each_lock([](LockJudge& judge) { judge.let_time_pass(); });
+        for_each_lock([&fact](LockJudge& judge) { judge.on_fault(fact); });
+      }
       if (fact.kind == FactKind::message_sent) note_doubt(fact.peer, fact.process);
       if (fact.kind == FactKind::cancelled) hearing_.last_doubt[fact.process.value] = hearing_.index;
       conditions.apply(fact);

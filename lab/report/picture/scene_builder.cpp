@@ -362,21 +362,23 @@ void SceneBuilder::add_strips() {
     return narrow(std::min(static_cast<std::size_t>(found - trace_.facts().begin()), trace_.facts().size() - 1));
   };
   const std::optional<Trace::Focus>& focus = trace_.retired().focus;
+  std::vector<std::vector<std::size_t>> overlaps_of(trace_.resource_count() + 1), holds_of(overlaps_of.size());
+  for (std::size_t i = 0; i < story_.overlaps.size(); ++i) overlaps_of[story_.overlaps[i].resource.value].push_back(i);
+  for (std::size_t i = 0; i < story_.holds.size(); ++i) holds_of[story_.holds[i].resource.value].push_back(i);
   for (const Resource lock : story_.locks) {
     if (focus && !focus->has(lock)) continue;  // little is left of it
     Strip strip;
     strip.lock = lock;
-    for (std::size_t i = 0; i < story_.overlaps.size(); ++i) {
+    for (const std::size_t i : overlaps_of[lock.value]) {
       const exports::Overlap& overlap = story_.overlaps[i];
-      if (overlap.resource != lock) continue;
       strip.overlaps.add({overlap.span.begin.ns(), std::min(overlap.span.end, story_.end).ns(), narrow(i),
                           fact_at(overlap.span.begin), 0, overlap.is_allowed ? Weight::calm : Weight::danger});
     }
     // What is left of each stay where the overlaps are taken out.
     std::vector<Item> alone;
-    for (std::size_t i = 0; i < story_.holds.size(); ++i) {
+    for (const std::size_t i : holds_of[lock.value]) {
       const exports::Hold& hold = story_.holds[i];
-      if (hold.resource != lock || !hold.granted) continue;
+      if (!hold.granted) continue;
       Item item;
       item.begin = hold.granted->ns();
       item.ref = narrow(i);
@@ -399,6 +401,8 @@ void SceneBuilder::add_strips() {
 
 void SceneBuilder::add_keys() {
   std::vector<std::vector<Item>> by_lane(scene_.lanes.size()), helpers(scene_.lanes.size());
+  std::vector<bool> is_lock(trace_.resource_count() + 1, story_.locks.empty());
+  for (const Resource lock : story_.locks) is_lock[lock.value] = true;
   for (std::size_t i = 0; i < story_.keys.size(); ++i) {
     const exports::KeyLease& key = story_.keys[i];
     const std::uint16_t lane = scene_.lane_of[key.node.value];
@@ -411,8 +415,7 @@ void SceneBuilder::add_keys() {
     const bool ended_by_other = key.ended_by && key.ended_by != key.owner && key.end != exports::KeyLease::End::expired;
     if (ended_by_other) item.weight = Weight::notable;
     if (key.end == exports::KeyLease::End::lost) item.weight = Weight::notable;
-    const bool is_lock = story_.locks.empty() || std::find(story_.locks.begin(), story_.locks.end(), key.resource) != story_.locks.end();
-    (is_lock ? by_lane : helpers)[lane].push_back(item);
+    (is_lock[key.resource.value] ? by_lane : helpers)[lane].push_back(item);
   }
   std::vector<std::uint32_t> row_of(story_.keys.size(), UINT32_MAX);  // those without room stay so
   for (std::size_t lane = 0; lane < scene_.lanes.size(); ++lane) {

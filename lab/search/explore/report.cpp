@@ -171,8 +171,8 @@ std::vector<std::string> opening_of(const Exploration& search, const analysis::V
                                     double seconds) {
   std::vector<std::string> lines = {headline_of(search, verdict)};
   if (search.result.is_cut_short && !is_interrupted && verdict.result == analysis::TestResult::not_tested)
-    lines.push_back(fmt::format("The time budget{} ended the search. Raise it with --budget, or search fewer --faults.",
-                                seconds < 1 ? "" : fmt::format(" of {:.0f} s", seconds)));
+    lines.push_back(fmt::format("The time budget ended the search{}. Raise it with --budget, or search fewer --faults.",
+                                seconds < 1 ? "" : fmt::format(" after {:.0f} s", seconds)));
   else if (search.result.is_cut_short)
     lines.push_back(stop_text(is_interrupted));
   for (const std::string& warning : search.result.warnings) lines.push_back("Warning: " + warning);

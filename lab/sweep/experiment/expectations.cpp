@@ -72,6 +72,8 @@ class SweepJudge {
         if (expected.variant.value_or(variant) == variant) judged.push_back(judge_variant(variant, expected));
     }
     if (report_.plan.rules.claim) judged.push_back(judge_claim());
+    if (!report_.incomplete.empty() && std::ranges::all_of(report_.figures, [](auto& one) { return one.runs == 0; }))
+      judged.push_back(unfinished({.text = "the sweep"}, 0));
     // The own run need not exercise a check that the sweep's runs have tested.
     CheckSet tested;
     for (const Judged& one : judged)

@@ -6,9 +6,12 @@
 #include <algorithm>
 
 #include "algorithms/user/user_locks.hpp"
+#include "lab/analysis/whole_run.hpp"
 #include "lab/report/changed_run.hpp"
+#include "lab/report/grace.hpp"
 #include "lab/scenario/cost/costs.hpp"
 #include "lab/scenario/format/reader.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "lab/scenario/variant.hpp"
 #include "lab/sweep/engine/crew.hpp"
 #include "lab/sweep/engine/experiment.hpp"
@@ -51,8 +54,9 @@ void add_many_runs(Summary& summary, const Scenario& scenario, const ManyRuns& a
                                   .is_intended = true});
 }
 
-void add_own_run(SweepReport& report, std::size_t jobs, const std::function<bool()>& is_interrupted) {
-  const SweepPlan& plan = report.plan;
+std::vector<JudgedExpectation> judge_own_run(const SweepPlan& plan, bool is_of_this_version, std::size_t jobs,
+                                             const std::function<bool()>& should_stop) {
+  constexpr const char* subject = "what the file expects of its own run";
   // The user has asked about the changed scenario.
   const bool is_asked = std::any_of(plan.changes.begin(), plan.changes.end(), [](const Change& one) {
     return sets_expectation(one) && !one.pointer.starts_with("/experiment");
@@ -60,27 +64,37 @@ void add_own_run(SweepReport& report, std::size_t jobs, const std::function<bool
   Json values = plan.scenario;
   if (is_asked && plan.is_experiment()) apply_changes(plan.changes, values, plan.lock_command);
   const Json expect = values.value("expect", Json::object());
-  if (expect.size() == expect.count("caveats") || is_interrupted()) return;
+  if (expect.size() == expect.count("caveats")) return {};
   // The stored runs of another version, and the runs of a changed scenario, are not about today's run of the file.
-  const bool is_as_written = (plan.changes.empty() || is_asked) && report.provenance.empty();
+  const bool is_as_written = (plan.changes.empty() || is_asked) && is_of_this_version;
   const ReadResult read =
       is_as_written ? read_scenario_json(values, plan.file, plan.base_directory, plan.lock_command) : ReadResult();
   // Journals can be merged where their lock's program is missing.
   const bool lacks_lock = read.scenario && read.scenario->algorithm.name == command_algorithm && !plan.lock_command;
   if (!read.scenario || lacks_lock) {
-    if (expect.size() > expect.count("caveats") + expect.count("never"))
-      report.own_run = {{.text = "what the file expects of its own run",
-                         .outcome = JudgedExpectation::Outcome::left_out,
-                         .found = lacks_lock ? "no --lock-command was given"
-                                             : "these runs are of a changed scenario or of another version",
-                         .is_intended = true,
-                         .expects_violation = expect.contains("sometimes") || expect.contains("probability")}};
-    return;
+    if (expect.size() == expect.count("caveats") + expect.count("never")) return {};
+    return {{.text = subject,
+             .outcome = JudgedExpectation::Outcome::left_out,
+             .found = lacks_lock ? "no --lock-command was given"
+                                 : "these runs are of a changed scenario or of another version",
+             .is_intended = true,
+             .expects_violation = expect.contains("sometimes") || expect.contains("probability")}};
   }
-  const cost::Query query = cost::query_of(*read.scenario);
-  Summary own = summarise(*read.scenario, run(*read.scenario, {.costs = &query}));
-  add_many_runs(own, *read.scenario, {.jobs = jobs, .is_interrupted = is_interrupted});
-  report.own_run = std::move(own.expectations);
+  Grace grace(should_stop);
+  const auto is_overdue = [&grace] { return grace.is_over(); };
+  try {
+    const RunStop long_runs(is_overdue);
+    const cost::Query query = cost::query_of(*read.scenario);
+    Summary own = summarise(*read.scenario, analysis::run_whole(*read.scenario, {.costs = &query}));
+    add_many_runs(own, *read.scenario, {.jobs = jobs, .is_interrupted = is_overdue});
+    if (!read.scenario->expect.probabilities.empty()) RunStop::throw_if_wanted();  // they may lack runs
+    return std::move(own.expectations);
+  } catch (const RunStopped&) {
+    return {{.text = subject,
+             .outcome = JudgedExpectation::Outcome::undecided,
+             .found = "it was stopped",
+             .remedy = "Let it finish"}};
+  }
 }
 
 }  // namespace lockstep::experiment

@@ -12,7 +12,9 @@ namespace lockstep::experiment {
 /// Adds the probabilities and the experiment to the summary of the file's own run. Errors: RunError.
 void add_many_runs(Summary& summary, const Scenario& scenario, const ManyRuns& asked);
 
-/// Adds the file's own run and its probabilities to a sweep's report. Errors: RunError.
-void add_own_run(SweepReport& report, std::size_t jobs, const std::function<bool()>& is_interrupted);
+/// For SweepReport::own_run: the file's own run and its probabilities. `is_of_this_version`: the sweep's runs are.
+/// Errors: RunError.
+std::vector<JudgedExpectation> judge_own_run(const SweepPlan& plan, bool is_of_this_version, std::size_t jobs,
+                                             const std::function<bool()>& should_stop);
 
 }  // namespace lockstep::experiment

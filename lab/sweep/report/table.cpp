@@ -168,7 +168,7 @@ void write_work(TextPage& page, const SweepReport& report) {
     return;
   }
   const PointFigures& point = report.figures.front();
-  if (!point.latency_ns[0]) return page.line("No client acquired the lock.");
+  if (!point.latency_ns[0]) return page.line(point.runs == 0 ? "Nothing was measured." : "No client acquired the lock.");
   const auto line = [&](std::string_view name, const std::string& text) { page.hanging(padded(name, 10), text); };
   line("grants", fmt::format("{}; throughput {}/s; fairness {} (Jain's index)", grouped(point.acquisitions),
                              short_number(point.throughput.value_or(0)), percent_or_dash(point.fairness)));
