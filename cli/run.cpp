@@ -359,6 +359,13 @@ int run_command(const RunCommandOptions& options, const CommandContext& context,
   if (end == BatchEnd::interrupted) {
     console.out.flush();
     console.err << fmt::format("interrupted: {} of {} scenarios had finished\n", printer.printed(), count);
+    // An earlier report must not stay in its place.
+    std::vector<std::string> finished;
+    for (const Summary& one : printer.summaries()) finished.push_back(one.file);
+    std::vector<FileError> rest;
+    for (const Scenario& one : work->scenarios)
+      if (std::ranges::find(finished, one.file) == finished.end()) rest.push_back({one.file, "interrupted before it had finished"});
+    report_to_ci(options, console, printer.summaries(), printer.flags(), rest);
     return interrupted;
   }
   printer.finish(stopwatch.seconds(), std::min(jobs, count));

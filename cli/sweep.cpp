@@ -403,6 +403,10 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   for (const PlannedExperiment& planned : plans) {
     try {
       const int status = run_plan(planned, *request, options, context, journal, ranks.get(), conclude);
+      if (status == interrupted && request->shard.n == 1) {
+        results.note_interruption();
+        results.finish(console);  // an earlier JUnit file must not stay in its place
+      }
       if (status != as_expected) return status;
     } catch (const RunError& stopped) {
       results.add_error(planned.plan.file, stopped.what());

@@ -26,6 +26,11 @@ void SweepResults::add(SweepReport& report) {
                                                : experiment::summary_of(experiment::judge(report)));
 }
 
+void SweepResults::note_interruption() {
+  rows_.back().verdict.cases.push_back(
+      {.name = "all runs finish", .status = analysis::TestCase::Status::not_tested, .message = "interrupted"});
+}
+
 void SweepResults::add_error(const std::string& file, const std::string& problems) {
   rows_.push_back({.file = file,
                    .verdict = {.result = analysis::TestResult::not_tested},

@@ -12,6 +12,8 @@ class SweepResults {
 
   /// Gives the report the rules of this command's verdict. Needs: its `own_run` is judged.
   void add(SweepReport& report);
+  /// Of the sweep that was added last.
+  void note_interruption();
   /// A file that could not be run.
   void add_error(const std::string& file, const std::string& problems);
 

@@ -211,8 +211,10 @@ void write_brief(TextPage& page, const Summary& summary) {
     for (const std::size_t i : check_numbers())
       if (const auto check = static_cast<Check>(i); summary.violation_counts[i] > 0) {
         counts.push_back(fmt::format("{} {}", check == Check::stuck_lock ? summary.stuck_title : title_of(check),
-                                     check == Check::lost_update ? std::max<std::int64_t>(summary.number("lost_updates"), 1)
-                                                                 : summary.violation_counts[i]));
+                                     summary.violation_counts[i]));
+        // One write can overwrite many updates, or bring some back.
+        if (const std::int64_t lost = summary.number("lost_updates"); check == Check::lost_update && lost != summary.violation_counts[i])
+          counts.back() += fmt::format(" (updates missing at the end: {})", lost);
         most = std::max(most, summary.violation_counts[i]);
       }
     const bool has_several = most > 1 || std::any_of(summary.violations.begin(), summary.violations.end(), [&](const auto& one) {

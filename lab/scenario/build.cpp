@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
@@ -483,9 +484,10 @@ void BuiltWorld::Parts::add_faults() {
     }
     // Each process has a rate of its own, and its own luck.
     const std::vector<bool> is_first = firsts_of_processes(fault);
+    const std::vector<ProcessId> all = std::exchange(fault.processes, {});
     for (std::size_t i = 0; i < spec.processes.size(); ++i) {
       Fault& one = faults.emplace_back(fault);
-      one.processes = {fault.processes[i]};
+      one.processes = {all[i]};
       one.name += "/" + spec.processes[i];
       if (!is_first[i]) one.every.reset();  // so it never begins
     }

@@ -2,7 +2,7 @@
 . "$(dirname "$0")/support.sh"
 command -v timeout >/dev/null || exit 77
 write_stories
-rm -rf many
+rm -rf many many.xml
 mkdir many
 cp calm.json many/0-calm.json
 
@@ -25,9 +25,10 @@ done
 # A busy machine may not have finished the first story within a second: then it gets longer.
 for seconds in 1 4 16; do
   found=0
-  timeout --foreground --preserve-status --signal=INT "$seconds" "$lockstep" run many --jobs 1 >out 2>err || found=$?
+  timeout --foreground --preserve-status --signal=INT "$seconds" "$lockstep" run many --jobs 1 --junit many.xml >out 2>err || found=$?
   [ "$found" -eq 130 ] || fail "expected exit status 130, found $found"
   if grep -q "A calm day" out; then break; fi
 done
 says out "A calm day"
 says err "of 401 scenarios had finished"
+says many.xml "interrupted before it had finished"

@@ -77,8 +77,8 @@ says piped.xml "</testsuites>"
 says out.html "</html>"
 
 # A path that becomes unusable during the work costs neither its own result nor a later one.
-rm -rf late late.jsonl && mkdir late
-env --default-signal=INT "$lockstep" sweep calm.json --runs 100000000 --journal late.jsonl --out late/a.csv --out late/b.svg >out 2>err &
+rm -rf late late.jsonl late.xml && mkdir late
+env --default-signal=INT "$lockstep" sweep calm.json --runs 100000000 --journal late.jsonl --junit late.xml --out late/a.csv --out late/b.svg >out 2>err &
 within_a_minute awk 'END { exit NR < 2 }' late.jsonl 2>/dev/null
 mkdir late/a.csv
 kill -INT $!
@@ -86,6 +86,7 @@ wait $! || true
 says err a-new.csv
 says late/a-new.csv mutual_exclusion
 says late/b.svg '</svg>'
+says late.xml "all runs finish"
 
 status 2 "$lockstep" sweep calm.json --runs 5000001 --runs-csv out.rows
 says err "--runs-csv: expected at most"

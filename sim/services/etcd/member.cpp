@@ -171,7 +171,7 @@ Reply Member::perform(const Command& command) {
       records_.try_emplace(command.request.resource);
       if (state_->revision() != before) creators_[state_->revision()] = cause;
     }
-    if (state_->revision() != before) record_changes(command.request.resource, cause);
+    if (state_->revision() != before) record_changes(command.request, cause);
   }
   if (state_->revision() != before) answer_waiting();
   return reply;
@@ -300,6 +300,7 @@ void Member::lose_memory() {
   state_.emplace(times_);
   has_lost_memory_ = true;
   records_.clear();
+  held_.clear();
   creators_.clear();
   ReplicatedService::lose_memory();
 }
@@ -312,11 +313,14 @@ ProcessId Member::source_of(const Cause& cause) const {
   return cause.client && is_follower ? raft()->leader() : cause.client;
 }
 
-/// `changed`: nothing when a lease has ended, which may have keys in several.
-void Member::record_changes(Resource changed, const Cause& cause) {
-  if (const auto found = records_.find(changed); found != records_.end())
-    return record_change(changed, found->second, cause);
-  for (auto& [lock, record] : records_) record_change(lock, record, cause);
+void Member::record_changes(const Request& request, const Cause& cause) {
+  if (const auto found = records_.find(request.resource); found != records_.end()) {
+    record_change(request.resource, found->second, cause);
+  } else if (request.operation == op::revoke_lease) {  // it may have keys in several locks, and creates none
+    for (const Resource lock : std::vector(held_.begin(), held_.end())) record_change(lock, records_.at(lock), cause);
+  } else {
+    for (auto& [lock, record] : records_) record_change(lock, record, cause);
+  }
 }
 
 void Member::record_queue(Resource lock) const {
@@ -351,7 +355,8 @@ void Member::record_change(Resource lock, Record& known, const Cause& cause) {
   if (known.created != 0)
     record(cause.client ? FactKind::key_deleted : FactKind::key_expired, lock, known, cause);
   known = present;
-  if (present.created == 0) return;
+  if (present.created == 0) return void(held_.erase(lock));
+  held_.insert(lock);
   const auto creator = creators_.extract(present.created);
   if (creator) known.owner = creator.mapped().client;
   record(FactKind::key_set, lock, present, creator ? creator.mapped() : Cause{}, deadline_of(present.lease));
@@ -359,8 +364,9 @@ void Member::record_change(Resource lock, Record& known, const Cause& cause) {
 
 void Member::record_new_end(LeaseId lease, const Cause& cause) {
   if (!recorder().on()) return;
-  for (const auto& [lock, record] : records_)
-    if (record.lease == lease) this->record(FactKind::key_retimed, lock, record, cause, deadline_of(lease));
+  for (const Resource lock : held_)
+    if (const Record& key = records_.at(lock); key.lease == lease)
+      record(FactKind::key_retimed, lock, key, cause, deadline_of(lease));
 }
 
 /// Followers do not end leases.

@@ -11,6 +11,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -80,7 +81,7 @@ class Member : public raft::ReplicatedService {
 
   static Cause cause_of(const Command& command) { return {command.client, command.request.acquisition}; }
   ProcessId source_of(const Cause& cause) const;
-  void record_changes(Resource changed, const Cause& cause);
+  void record_changes(const Request& request, const Cause& cause);
   void record_change(Resource lock, Record& record, const Cause& cause);
   void record_queue(Resource lock) const;
   void record_new_end(LeaseId lease, const Cause& cause);
@@ -103,6 +104,7 @@ class Member : public raft::ReplicatedService {
   bool has_lost_memory_ = false;
   // For the trace alone.
   std::map<Resource, Record> records_;
+  std::set<Resource> held_;  // those whose record has been created
   std::map<Resource, std::string> lock_keys_;  // of locks that are not built in: TxnPayload::lock_key
   std::map<Revision, Cause> creators_;  // of the keys, by create revision
 };

@@ -154,7 +154,7 @@ Reply Member::end_session(const Transaction& write) {
   state_.sessions.erase(ended);
   sessions_.remove(session);
   state_.tree.end_session(session, write.zxid, &watches_);
-  if (recorder_->on()) record_changes(write);
+  for (const Resource lock : std::vector(held_.begin(), held_.end())) record_change(lock, write);
   if (connection_of(client).session == session) disconnect(client);
   return yes;
 }
@@ -163,7 +163,7 @@ Reply Member::end_session(const Transaction& write) {
 
 void Member::take(const State& state) {
   state_ = state;
-  if (recorder_->on()) record_changes({});
+  if (recorder_->on()) record_changes();
 }
 
 /// A new leader does not know when the others heard of whom: every timeout begins anew.
@@ -228,13 +228,14 @@ void Member::lose_memory() {
   state_ = State();
   broadcast_.lose_memory();
   records_.clear();
+  held_.clear();
   recorder_->record({.kind = FactKind::memory_lost, .process = self_});
 }
 
 // --- for the trace ------------------------------------------------------------------------------------------------
 
-void Member::record_changes(const Transaction& write) {
-  for (std::uint32_t lock = 1; lock <= recorder_->trace().resource_count(); ++lock) record_change(Resource(lock), write);
+void Member::record_changes() {
+  for (std::uint32_t lock = 1; lock <= recorder_->trace().resource_count(); ++lock) record_change(Resource(lock), {});
 }
 
 const DataTree::Node* Member::first_node_of(Resource lock) {
@@ -269,6 +270,10 @@ void Member::record_change(Resource lock, const Transaction& write) {
   const auto session = node == nullptr ? state_.sessions.end() : state_.sessions.find(node->owner);
   const ProcessId owner = session == state_.sessions.end() ? ProcessId() : session->second.client;
   records_[lock] = {created, by.token};
+  if (created == 0)
+    held_.erase(lock);
+  else
+    held_.insert(lock);
 
   if (before.created != 0)
     recorder_->record({.kind = write.client ? FactKind::key_deleted : FactKind::key_expired,

@@ -12,6 +12,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <vector>
 
 #include "sim/model/recorder.hpp"
@@ -74,7 +75,7 @@ class Member : public Service, private Executor, private EventReceiver {
   void record_change(Resource lock, const Transaction& write);
   const DataTree::Node* first_node_of(Resource lock);
   void record_queue(Resource lock, const DataTree::Node* first) const;
-  void record_changes(const Transaction& write);
+  void record_changes();
 
   Recorder* recorder_;
   ProcessId self_;
@@ -96,6 +97,7 @@ class Member : public Service, private Executor, private EventReceiver {
     std::uint64_t token = 0;
   };
   std::map<Resource, Record> records_;
+  std::set<Resource> held_;  // those whose record has been created
 };
 
 }  // namespace lockstep::zookeeper
