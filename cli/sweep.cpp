@@ -300,7 +300,8 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
   if (request.shard.n == 1)
     own_run = experiment::judge_own_run(plan, !only_reports, request.jobs,
                                         [&] { return context.is_interrupted() || is_out_of_budget(); });
-  const CrewEnd end = work_off(plan, points, schedule, request.jobs, watcher, ranks);
+  const CrewEnd end = watcher.should_stop() ? CrewEnd{.stopped = !schedule.is_done()}
+                                            : work_off(plan, points, schedule, request.jobs, watcher, ranks);
   progress.clear();
   if (!end.error.empty()) return refuse(end.error);
 

@@ -5,7 +5,7 @@
 #include <tuple>
 
 #include "lab/analysis/activity.hpp"
-#include "lab/analysis/programs.hpp"
+#include "lab/scenario/format/workload.hpp"
 #include "sim/check/violation_text.hpp"
 #include "sim/kernel/assert.hpp"
 

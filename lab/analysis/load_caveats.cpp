@@ -6,7 +6,6 @@
 #include <cmath>
 
 #include "lab/analysis/caveats.hpp"
-#include "lab/analysis/programs.hpp"
 #include "lab/scenario/format/number_bound.hpp"
 #include "lab/scenario/format/workload.hpp"
 #include "sim/check/words.hpp"

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "lab/analysis/programs.hpp"
+#include "lab/scenario/format/workload.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/check/violation_text.hpp"
 

@@ -64,12 +64,6 @@ bool uses_lock(const Scenario& scenario) {
          });
 }
 
-bool has_endless_work(const Scenario& scenario) {
-  return scenario.jobs || has_endless_arrivals(scenario) ||
-         std::any_of(scenario.clients.begin(), scenario.clients.end(),
-                     [](const ClientSpec& client) { return is_endless(client.does); });
-}
-
 bool may_wait_longer_than(Duration bound, const Scenario& scenario) {
   return scenario.jobs || std::any_of(scenario.clients.begin(), scenario.clients.end(), [&](const ClientSpec& client) {
            const LockOptions& lock = scenario.algorithm_of(client);

@@ -13,8 +13,6 @@ bool has_step(const std::vector<Step>& steps, StepKind kind);
 
 /// Whether some client, or a job, acquires a lock.
 bool uses_lock(const Scenario& scenario);
-/// Whether some client, or the jobs, never come to an end.
-bool has_endless_work(const Scenario& scenario);
 
 /// Whether some client keeps trying for that long when it does not get its lock.
 bool may_wait_longer_than(Duration bound, const Scenario& scenario);

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "lab/analysis/longer_run.hpp"
-#include "lab/analysis/programs.hpp"
 #include "lab/analysis/progress.hpp"
 #include "lab/input/limits.hpp"
 #include "lab/input/units.hpp"

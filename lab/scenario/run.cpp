@@ -7,6 +7,7 @@
 
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
+#include "lab/scenario/format/workload.hpp"
 #include "sim/check/words.hpp"
 #include "sim/kernel/assert.hpp"
 #include "sim/kernel/defect.hpp"
@@ -39,8 +40,9 @@ class SizeGuard {
       refuse(fmt::format("it has to keep its trace, whose limit is {} million events", limits::facts / 1'000'000));
     if (events < forecast_events_ + limits::events_between_forecasts) return;
     const double parts = static_cast<double>((end_ - now).count()) / static_cast<double>((now - forecast_at_).count() + 1);
-    if (parts * static_cast<double>(events - forecast_events_) > 10 * limits::events)
-      refuse(fmt::format("at this rate it far exceeds the limit of {:.0f} billion", limits::events / 1e9));
+    const double tolerance = has_endless_work(*scenario_) ? 1 : 10;  // other clients may finish long before the end
+    if (parts * static_cast<double>(events - forecast_events_) > tolerance * limits::events)
+      refuse(fmt::format("at this rate it exceeds the limit of {:.0f} billion", limits::events / 1e9));
     forecast_events_ = events;
     forecast_at_ = now;
   }

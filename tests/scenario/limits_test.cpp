@@ -153,8 +153,8 @@ TEST_CASE("a run is refused by what it does, and not by what it might do", "[lim
       "populations": {"w": {"count": 1000, "starts": {"uniform": ["0s", "59min"]},
                             "does": [{"acquire": "j"}, {"work": "5ms"}, {"release": "j"}]}}})");
   CHECK(run(spread).history.beliefs().size() == 1000);
-  CHECK_THROWS_WITH(run(scenario_of(R"({"duration": "1000h", "clients": {"a": {"does": [{"loop": [{"work": "1ns"}]}]}}})")),
-                    Catch::Matchers::ContainsSubstring("at this rate it far exceeds the limit of 5 billion"));
+  CHECK_THROWS_WITH(run(scenario_of(R"({"duration": "1000h", "clients": {"a": {"does": [{"loop": [{"work": "300us"}]}]}}})")),
+                    Catch::Matchers::ContainsSubstring("at this rate it exceeds the limit of 5 billion"));
 }
 
 TEST_CASE("what goes round without time passing is refused", "[limits]") {

@@ -41,6 +41,12 @@ std::string_view population_of(std::string_view client) {
   return is_member ? client.substr(0, end) : client;
 }
 
+bool has_endless_work(const Scenario& scenario) {
+  return scenario.jobs || has_endless_arrivals(scenario) ||
+         std::any_of(scenario.clients.begin(), scenario.clients.end(),
+                     [](const ClientSpec& client) { return is_endless(client.does); });
+}
+
 bool draws_locks(const Scenario& scenario) {
   return std::any_of(scenario.clients.begin(), scenario.clients.end(), [](const ClientSpec& client) {
     return any_step(client.does, [](const Step& step) { return step.one_of.count > 0; });

@@ -6,6 +6,8 @@
 namespace lockstep {
 
 bool has_endless_arrivals(const Scenario& scenario);
+/// Whether some client, or the jobs, never come to an end.
+bool has_endless_work(const Scenario& scenario);
 /// Whether they go on to about the end of the run, so that it always interrupts the last ones.
 bool is_steady(const ArrivalsSpec& arrivals, const Scenario& scenario);
 bool has_steady_arrivals(const Scenario& scenario);

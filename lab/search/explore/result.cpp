@@ -8,7 +8,7 @@
 #include <tuple>
 #include <utility>
 
-#include "lab/analysis/programs.hpp"
+#include "lab/scenario/format/workload.hpp"
 #include "lab/search/tighten/drift.hpp"
 #include "sim/kernel/duration_text.hpp"
 
@@ -112,7 +112,7 @@ void Coverage::add(const Coverage& other) {
 void Result::add_firings(const Scenario& own, const Run& run) {
   if (own.faults.empty()) return;
   // Clients that loop are never done, and a violation can be the fault's work.
-  const bool may_matter_late = analysis::has_endless_work(own) || !run.violations.empty();
+  const bool may_matter_late = has_endless_work(own) || !run.violations.empty();
   Firings in_run(run);
   firings.resize(own.faults.size());
   for (std::size_t i = 0; i < firings.size(); ++i) {

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "algorithms/registry.hpp"
-#include "lab/analysis/programs.hpp"
 #include "sim/check/words.hpp"
 #include "lab/input/units.hpp"
 #include "lab/scenario/format/step_search.hpp"
@@ -131,7 +130,7 @@ Duration length_of_run(const Scenario& scenario, std::optional<Duration> until) 
   return std::min(scenario.duration, until.value_or(scenario.duration));
 }
 
-bool works_for_ever(const Scenario& scenario) { return analysis::has_endless_work(scenario); }
+bool works_for_ever(const Scenario& scenario) { return has_endless_work(scenario); }
 
 bool is_steady(const Scenario& scenario) {
   // The workers of jobs go on as long as there are jobs.

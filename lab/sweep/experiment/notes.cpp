@@ -7,7 +7,6 @@
 #include <set>
 
 #include "lab/analysis/load_caveats.hpp"
-#include "lab/analysis/programs.hpp"
 #include "lab/scenario/format/settings.hpp"
 #include "lab/scenario/format/workload.hpp"
 #include "lab/scenario/variant.hpp"
@@ -93,7 +92,7 @@ void add_doubts_about_cost(const CostMetric& metric, const Pooled& found, const 
   if (const analysis::Bias bias = analysis::bias_of(metric, scenario, load); !bias.finding.empty())
     remarks.add((is_caption ? bias.finding : bias.text()) + '.', point);
   if ((is_fairness || is_tail) && scenario.network.one_way_delay.is_constant() && !scenario.shuffle_ties &&
-      scenario.clients.size() > 1 && analysis::has_endless_work(scenario))
+      scenario.clients.size() > 1 && has_endless_work(scenario))
     remarks.add("the network's delay is constant, so the same client may win every race for the lock.", point);
   // A queue starts empty, and its longest waits come in rare bursts.
   constexpr double waits_in_run_min = 100;
