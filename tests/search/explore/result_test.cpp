@@ -55,7 +55,7 @@ TEST_CASE("an overdue search ends inside a long run, and does not count that run
   std::uint64_t whole_runs = 0;
   options.inspects = [&](const Scenario&, const Run&) { is_overdue = ++whole_runs >= 3; };
   const Result result = search(scenario, options);
-  CHECK(result.runs() == 3);
+  CHECK(result.runs() == 2);  // the third was simulated, but not judged
   CHECK(result.incidents.empty());
   CHECK(result.is_cut_short);
   CHECK_FALSE(verdict_of(scenario, options, result).passed());
