@@ -13,6 +13,7 @@
 #include "cli/common/scenario_files.hpp"
 #include "lab/report/table.hpp"
 #include "lab/scenario/format/warnings.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "lab/sweep/engine/experiment.hpp"
 #include "lab/teach/exercise/assessment.hpp"
 
@@ -95,7 +96,9 @@ int check_command(const std::vector<std::string>& paths, const CommandContext& c
   bool all_sound = found.problems.empty(), has_wrong_answer = false;
   for (const std::string& warning : found.warnings) console.err << "lockstep check: warning: " << warning << "\n";
   for (const std::string& problem : found.problems) console.err << "lockstep check: " << problem << "\n";
+  const RunStop long_runs(context.is_interrupted);
   for (const std::string& file : found.files) {
+    RunStop::throw_if_wanted();
     const ReadResult result = read_scenario_file(file, context.lock_command());
     const Json values = values_unless_piped(file, context.lock_command());
     if (has_experiment(values)) {

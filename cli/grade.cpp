@@ -16,6 +16,7 @@
 #include "lab/report/progress.hpp"
 #include "lab/scenario/batch.hpp"
 #include "lab/scenario/format/settings.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "lab/teach/classroom/entry_name.hpp"
 #include "lab/teach/classroom/file_list.hpp"
 #include "lab/teach/classroom/roster.hpp"
@@ -91,6 +92,7 @@ class GradeCommand {
   std::shared_ptr<const grading::Exercise> read_exercise() const {
     const std::optional<std::string> path = find_one_scenario(arguments_.exercise, context_);
     if (!path) return nullptr;
+    const RunStop long_runs(context_.is_interrupted);
     grading::ReadExercise read = grading::read_exercise(*path);
     if (read.exercise) read.problems = problems_of_fault_model(*read.exercise);
     if (read.exercise && read.problems.empty()) return std::make_shared<grading::Exercise>(std::move(*read.exercise));

@@ -84,10 +84,11 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
   SweepResults results(*options.output, false);
   report.own_run = experiment::judge_own_run(report.plan, report.provenance.empty(), default_jobs(), context.is_interrupted);
   results.add(report);
-  problem = publish(*options.output, report, console);
+  problem = publish(*options.output, report, console, context.is_interrupted);
   console.out << results.closing();
   const ExitStatus status = results.finish(console);
-  return problem ? refuse(*problem) : status;
+  if (problem) refuse(*problem);
+  return context.is_interrupted() ? interrupted : problem ? bad_input : status;
 }
 
 }  // namespace

@@ -274,11 +274,12 @@ int run_plan(const PlannedExperiment& planned, const SweepRequest& request, cons
   Progress progress(console.err, console.err_is_terminal && !options.output->quiet,
                     static_cast<std::size_t>(schedule.runs_planned()), "runs");
   progress.begin_at(static_cast<std::size_t>(schedule.runs_done()));
-  if (request.budget) progress.end_after(static_cast<double>(request.budget->count()) / 1e9);
+  // Each file of rows repeats the runs afterwards, and gets its share.
+  const int passes = 1 + (options.output->runs_csv.empty() ? 0 : 1) + (options.output->acquires_csv.empty() ? 0 : 1);
+  const double budget_s = static_cast<double>(request.budget.value_or(0s).count()) / 1e9 / passes;
+  if (request.budget) progress.end_after(budget_s);
   const Stopwatch stopwatch;
-  const auto is_out_of_budget = [&] {
-    return request.budget && stopwatch.seconds() * 1e9 >= static_cast<double>(request.budget->count());
-  };
+  const auto is_out_of_budget = [&] { return request.budget && stopwatch.seconds() >= budget_s; };
   bool was_interrupted = false;
   CrewWatcher watcher;
   watcher.keep = [&](const SweepTask& task, const Batch& batch) -> std::optional<std::string> {
@@ -398,7 +399,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   const auto conclude = [&](SweepReport& report) {
     results.add(report);
     if (is_folder && !output.json && !output.details) return;
-    if (const std::optional<std::string> failed = publish(output, report, console)) has_lost_file = refuse(*failed) == bad_input;
+    if (const std::optional<std::string> failed = publish(output, report, console, context.is_interrupted)) has_lost_file = refuse(*failed) == bad_input;
     if (is_folder && !output.json && !output.quiet) console.out << "\n";
   };
   for (const PlannedExperiment& planned : plans) {
@@ -418,7 +419,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   console.out << (is_folder && !output.quiet && !output.json ? results.table(console, found.files.size() - plans.size())
                                                              : results.closing());
   const ExitStatus status = results.finish(console);
-  return has_lost_file ? bad_input : status;
+  return !has_lost_file ? status : context.is_interrupted() ? interrupted : bad_input;
 }
 
 }  // namespace

@@ -162,7 +162,7 @@ int run_command_line(const std::vector<std::string>& arguments, const CommandCon
       return entry.second();
     } catch (const RunStopped&) {
       console.err << "lockstep " << entry.first->get_name() << ": "
-                  << (context.is_interrupted() ? "interrupted" : "--budget ended") << " before there was a result\n";
+                  << (context.is_interrupted() ? "interrupted" : "--budget ended") << " before it had finished\n";
       return context.is_interrupted() ? interrupted : bad_input;
     } catch (const RunError& stopped) {
       console.out.flush();

@@ -99,16 +99,18 @@ std::optional<std::string> wrong_with(const SweepOutput& output, const std::stri
 }
 
 static std::optional<std::string> write_rows(const std::string& file, CsvRows rows, const SweepReport& report, bool shows_progress,
-                                             const Console& console) {
+                                             const Console& console, const std::function<bool()>& is_interrupted) {
   if (file.empty()) return std::nullopt;
   std::size_t runs = 0;
   for (const PointFigures& point : report.figures) runs += static_cast<std::size_t>(point.runs);
   Progress progress(console.err, shows_progress, runs, "runs for " + plain(file));
-  const RowsCsv csv = rows_csv(report, rows, default_jobs(), {.progress = [&progress](std::size_t done) { progress.show(done); }});
+  const RowsCsv csv = rows_csv(report, rows, default_jobs(),
+                               {.progress = [&progress](std::size_t done) { progress.show(done); }, .is_interrupted = is_interrupted});
   return csv.error.empty() ? write_output(file, FileKind::sweep_csv, csv.text) : "cannot write " + quote_path(file) + ": " + csv.error;
 }
 
-std::optional<std::string> publish(const SweepOutput& output, const SweepReport& report, const Console& console) {
+std::optional<std::string> publish(const SweepOutput& output, const SweepReport& report, const Console& console,
+                                   const std::function<bool()>& is_interrupted) {
   if (output.json) {
     console.out << sweep_jsonl(report);
   } else if (!output.quiet) {
@@ -130,8 +132,8 @@ std::optional<std::string> publish(const SweepOutput& output, const SweepReport&
                                                      : sweep_html(report, pictures_of(report))));
   }
   const bool shows_progress = console.err_is_terminal && !output.quiet;
-  note(write_rows(output.runs_csv, CsvRows::runs, report, shows_progress, console));
-  note(write_rows(output.acquires_csv, CsvRows::acquires, report, shows_progress, console));
+  note(write_rows(output.runs_csv, CsvRows::runs, report, shows_progress, console, is_interrupted));
+  note(write_rows(output.acquires_csv, CsvRows::acquires, report, shows_progress, console, is_interrupted));
   return problems;
 }
 

@@ -28,6 +28,7 @@ std::shared_ptr<SweepOutput> add_sweep_output(CLI::App& command);
 std::optional<std::string> wrong_with(const SweepOutput& output, const std::string& journal);
 
 /// Prints and writes the report. Returns what went wrong, or nothing.
-std::optional<std::string> publish(const SweepOutput& output, const SweepReport& report, const Console& console);
+std::optional<std::string> publish(const SweepOutput& output, const SweepReport& report, const Console& console,
+                                   const std::function<bool()>& is_interrupted);
 
 }  // namespace lockstep

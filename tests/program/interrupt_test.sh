@@ -32,3 +32,10 @@ done
 says out "A calm day"
 says err "of 401 scenarios had finished"
 says many.xml "interrupted before it had finished"
+
+# An exercise makes check run the scenario.
+sed 's|"duration"|"exercise": "Shorten the work", "answer": "/algorithm/ttl=6s", &|' long.json >exercise.json
+cat exercise.json >long.json # and so each of its links
+found=0
+timeout --foreground --preserve-status --signal=INT 1 "$lockstep" check many >out 2>err || found=$?
+[ "$found" -eq 130 ] || fail "check: expected exit status 130, found $found"

@@ -518,7 +518,8 @@ Clause clause_of(const Account& run, const Step& step, Viewpoint viewpoint) {
 std::string label_of(const Account& run, const Step& step) {
   constexpr std::size_t bytes_max = 72;
   std::string text = full_label(run, step);
-  if (!step.repeats.empty()) text = fmt::format("{} times: {}", step.repeats.size() + 1, text);
+  if (!step.repeats.empty())
+    text = fmt::format("{} times{}: {}", step.repeats.size() + 1, step.others.empty() ? "" : ", with others", text);
   // Cut between two words, so that no name is.
   return text.size() <= bytes_max ? text : text.substr(0, text.rfind(' ', bytes_max)) + " ...";
 }

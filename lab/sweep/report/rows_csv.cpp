@@ -8,7 +8,9 @@
 #include "lab/analysis/metrics.hpp"
 #include "lab/report/chart_scale.hpp"
 #include "lab/report/exports/markup.hpp"
+#include "lab/report/grace.hpp"
 #include "lab/report/seed_text.hpp"
+#include "lab/scenario/run_stop.hpp"
 #include "lab/scenario/value_list.hpp"
 #include "lab/sweep/engine/measured_run.hpp"
 
@@ -75,6 +77,7 @@ RowText rows_of(const SweepReport& report, const RowTask& task, CsvRows rows,
   const std::string front = csv_point(report, task.point);
   RowText made;
   for (std::uint64_t run = task.runs.first; run < task.runs.end(); ++run) {
+    RunStop::throw_if_wanted();
     records.clear();
     const MeasuredRun one = runner.run(run);
     made.rows += rows == CsvRows::runs ? 1 : records.size();
@@ -107,7 +110,7 @@ std::string csv_point(const SweepReport& report, std::size_t point) {
   return text;
 }
 
-RowsCsv rows_csv(const SweepReport& report, CsvRows rows, std::size_t jobs, const BatchWatcher& watcher) {
+RowsCsv rows_csv(const SweepReport& report, CsvRows rows, std::size_t jobs, const BatchWatcher& watcher) try {
   constexpr std::uint64_t runs_of_task = 16;
   if (!report.provenance.empty()) return {"", "the journal's runs cannot be repeated. " + report.provenance};
   const std::string too_many =
@@ -131,8 +134,13 @@ RowsCsv rows_csv(const SweepReport& report, CsvRows rows, std::size_t jobs, cons
     csv.text += ',' + markup::csv_field(column.metric + (column.unit == MetricUnit::duration ? "_ns" : ""));
   csv.text += '\n';
   std::uint64_t written = 0, runs_done = 0;
+  Grace grace(watcher.is_interrupted);
   run_batch<RowText>(
-      tasks.size(), jobs, [&](std::size_t i) { return rows_of(report, tasks[i], rows, columns); },
+      tasks.size(), jobs,
+      [&](std::size_t i) {
+        const RunStop stop([&grace] { return grace.is_over(); });
+        return rows_of(report, tasks[i], rows, columns);
+      },
       [&](std::size_t i, RowText&& made) {
         written += made.rows;
         runs_done += tasks[i].runs.count;
@@ -140,6 +148,8 @@ RowsCsv rows_csv(const SweepReport& report, CsvRows rows, std::size_t jobs, cons
       },
       {.progress = [&](std::size_t) { watcher.progress(static_cast<std::size_t>(runs_done)); }});
   return written > csv_rows_max ? RowsCsv{"", too_many} : csv;
+} catch (const RunStopped&) {
+  return {"", "interrupted while the runs were repeated for it"};
 }
 
 }  // namespace lockstep

@@ -18,6 +18,8 @@ namespace lockstep::grading {
 namespace {
 
 constexpr std::uint64_t events_allowed = 100'000, events_factor = 20;
+/// Of the exercise's own run and of its answer's. Grading keeps several whole traces at once.
+constexpr std::uint64_t own_events_max = 3'000'000;
 
 struct Solved {
   Json values;
@@ -32,7 +34,7 @@ std::optional<Solved> solved_by(const std::vector<Change>& changes, Json values,
   embed_lua_files(values, directory_of(path));
   const ReadResult read = read_scenario_json(values, path, directory_of(path));
   if (!read.scenario) return std::nullopt;
-  return Solved{std::move(values), *read.scenario, run(*read.scenario)};
+  return Solved{std::move(values), *read.scenario, run(*read.scenario, {.events_max = own_events_max})};
 }
 
 /// The reverse of the scenario's outcome, as far as the answer gets.
@@ -135,7 +137,7 @@ ReadExercise read_exercise(Json values, const std::string& path) {
   exercise.max_faults = as_number(exercise.values.value("max_faults", Json(1))).get<std::size_t>();
   const std::vector<Change> answer = changes_in(exercise.scenario.answer);
   try {
-    const Run unsolved = run(exercise.scenario);
+    const Run unsolved = run(exercise.scenario, {.events_max = own_events_max});
     const std::optional<Solved> solved = solved_by(answer, exercise.values, path);
     if (exercise.values.contains("goal"))
       take_stated_goal(exercise);
