@@ -197,7 +197,8 @@ RunExpectations expectations_of(const Scenario& scenario, const Run& run, const 
     if (one.kind != Expected::Kind::number && one.held() != one.expects_violation) open |= one.checks;
   const bool can_continue = open.any() && can_be_continued(scenario, run);
   const Continuation continued = can_continue ? continue_run(scenario, run, open) : Continuation();
-  if (can_continue) learn_from(continued, open, scenario, run, verdict);
+  // A run without any grant has tested nothing, whatever follows its end.
+  if (can_continue) learn_from(continued, Observations(run).lacks_grant() ? CheckSet() : open, scenario, run, verdict);
   judged.caveats = caveats_of(scenario, run, verdict, events_max);
   const Caveat* const told = continued.violated.any() ? &replace_doubts(continued, scenario, judged.caveats) : nullptr;
   const bool counts = has_default_duration(scenario) && run.trace.end().since_zero() >= scenario.duration;

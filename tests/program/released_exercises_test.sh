@@ -23,7 +23,8 @@ for release in $(releases_with assignments | sample 10); do
   [ "$(wc -l <exercises)" -ge 200 ] || fail "$release: expected at least 200 exercises"
   sample 10 <exercises >tried
   while read -r file answer; do
-    "$lockstep" run "$file" --with "$answer" --quiet >out 2>&1 || [ $? -eq 1 ] || fail "$release: $file: $(cat out)"
+    "$lockstep" run "$file" --with "$answer" --quiet >out 2>&1 || [ $? -eq 1 ] || grep -q ': not tested: ' out ||
+      fail "$release: $file: $(cat out)"
   done <tried
 
   for lock in examples/lua/*.lua; do

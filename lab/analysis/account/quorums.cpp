@@ -34,6 +34,21 @@ Vote vote_of(const Account& run, const Exchange& exchange) {
   return vote;
 }
 
+/// Whoever asks one node after the other may ask the last one again until it agrees, and keeps the earlier votes.
+bool is_new_round(const Series& series, ProcessId node) {
+  const std::vector<Vote>& votes = series.round.votes;
+  const bool asks_again = series.batch == 0 && !series.round.is_renewal && votes.back().node == node &&
+                          votes.back().kind != Vote::Kind::yes && series.round.count(Vote::Kind::yes) > 0;
+  return !asks_again && std::ranges::count(votes, node, &Vote::node) > 0;
+}
+
+std::size_t nodes_asked(const QuorumRound& round) {
+  std::size_t count = 1;
+  for (std::size_t i = 1; i < round.votes.size(); ++i)
+    count += round.votes[i].node != round.votes[i - 1].node ? 1U : 0U;
+  return count;
+}
+
 /// By client, in the order of their first requests.
 std::vector<std::vector<Series>> series_in(const Account& run) {
   std::vector<std::vector<Series>> all(run.trace.processes().size() + 1);
@@ -48,7 +63,7 @@ std::vector<std::vector<Series>> series_in(const Account& run) {
     const auto [last, is_first] = open.try_emplace(call->id, own.size());
     if (is_first || own[last->second].operation != request.operation || own[last->second].batch != request.round ||
         own[last->second].round.is_renewal != (phase == Phase::inside) ||
-        std::ranges::count(own[last->second].round.votes, exchange.server, &Vote::node) > 0) {
+        is_new_round(own[last->second], exchange.server)) {
       last->second = own.size();
       own.push_back({{call->id, call->resource, phase == Phase::inside}, request.operation, request.round});
     }
@@ -101,7 +116,7 @@ Quorums::Quorums(const Account& run, std::size_t masters, std::optional<std::siz
     add_outcomes(run.of_process(ProcessId(client)), all[client]);
     for (auto& [round, operation, batch] : all[client]) {
       if (round.is_renewal && batch == 0 && round.outcomes.empty()) continue;  // each node's key is renewed by itself
-      round.voters = std::max(round.votes.size(), rule != nullptr ? rule->voters : batch != 0 ? 0 : masters);
+      round.voters = std::max(nodes_asked(round), rule != nullptr ? rule->voters : batch != 0 ? 0 : masters);
       round.needed = rule != nullptr ? rule->needed : needed;
       by_client_[client].push_back(std::move(round));
       is_empty_ = false;

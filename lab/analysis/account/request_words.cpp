@@ -166,9 +166,12 @@ std::string command_of(const Account& run, const Entry& request) {
 std::string reply_of(const Account& run, const Entry& request) {
   if (!run.is_scripted(request) || !request.exchange->reply || request.answer < Answer::refused) return "";
   const Fact& reply = run.trace.facts()[run.story.trips[*request.exchange->reply].sent_fact];
-  return reply.extra != 0 || reply.value == 0
-             ? ""
-             : abbreviated(run.trace.payload(reply.value).text(), run.has_leader() ? 128 : 32);
+  if (reply.extra != 0 || reply.value == 0) return "";
+  const std::string text = run.trace.payload(reply.value).text();
+  // A few digits tell a random token from another. A time in milliseconds is shorter, and stays whole.
+  const bool is_token =
+      text.size() > 16 && text.starts_with('"') && text.find_first_not_of("0123456789", 1) == text.size() - 1;
+  return is_token ? text.substr(0, 7) + "...\"" : abbreviated(text, run.has_leader() ? 128 : 32);
 }
 
 std::string effect_of(const Account& run, const Part& request, bool is_brief) {

@@ -254,7 +254,10 @@ class MechanismFinder {
           run_.has_leader() && entry([&holder](const Entry& one) {
                                  return one.kind == EntryKind::server_event && one.peer == holder.client;
                                }) != nullptr;
-      return overrun(holder, end, at).value_or(has_lost_session ? session_ended : work_outlasted_lease);
+      return overrun(holder, end, at)
+          .value_or(has_lost_session             ? session_ended
+                    : fits_unpaused(holder, end) ? paused_past_expiry
+                                                 : work_outlasted_lease);
     }
     if (loss->kind == EntryKind::request && loss->has(Change::deleted) &&
         (holder.others_max == 0 || (loss->changes.front().owner == holder.client && !loss->has(Change::created))))
@@ -281,6 +284,17 @@ class MechanismFinder {
     if (loss->kind == EntryKind::request) return foreign_overwrite;
     return !loss->has(Change::expired) || (run_.has_leader() && holder.valid_until == never_ends) ? session_ended
                                                                                                   : lease_overestimated;
+  }
+
+  /// Whether it would have left by `end` without its pauses, also those that the violation does not need.
+  bool fits_unpaused(const Acquisition& holder, TrueTime end) const {
+    const TimeSpan inside{holder.granted.at, holder.belief_ended.at};
+    if (holder.why_ended == BeliefEnd::still_inside || holder.why_ended == BeliefEnd::crashed) return false;
+    Duration pauses{0};
+    for (const Entry* const one : account::during(run_.of_world(), {TrueTime(), inside.end}))
+      if ((one->kind == EntryKind::pause || one->kind == EntryKind::suspension) && hits(*one, holder.client))
+        pauses += std::max<Duration>(overlap(span_of(run_, *one), inside), 0s);
+    return pauses > 0s && inside.end - pauses <= end;
   }
 
   static bool is_foreign_renewal(const Entry& one, const Acquisition& holder) {

@@ -224,6 +224,14 @@ class FaultReduction {
            (!is_liveness(one.check) || std::chrono::abs(one.lasted - violation_.lasted) <= unstated_shift_max);
   }
 
+  static std::optional<TrueTime> counter_lost_at(const ViolationHistory& history) {
+    for (const Entry* const one : history.entries)
+      if (one->kind == account::EntryKind::change && one->has(account::KeyChange::Kind::lost) &&
+          one->changes.front().key != one->lock)
+        return one->at;
+    return std::nullopt;
+  }
+
   bool is_same(const Violation& one, const Run& again) const {
     if (one.check != violation_.check || one.resource != violation_.resource || one.at > window_.end ||
         one.at + one.lasted < window_.begin || (one.check == Check::never_ran && one.at != violation_.at))
@@ -237,9 +245,12 @@ class FaultReduction {
       return false;
     if (one.at != violation_.at && has_violation_like(run_, one)) return false;
     // What ended a key, or left it without a holder, is a cause even if the violation would have come anyway.
-    if (one.check == Check::token_order || (is_liveness(one.check) && !leaves_orphan(mechanism_))) return true;
+    if (one.check == Check::token_order ? !counter_lost_at(history_)
+                                        : is_liveness(one.check) && !leaves_orphan(mechanism_))
+      return true;
     const RunAccount repeated(again);
     const ViolationHistory history = history_of(repeated.account, one, false);
+    if (one.check == Check::token_order) return counter_lost_at(history) == counter_lost_at(history_);
     if (is_liveness(one.check)) return mechanism_in(repeated.account, one, history) == mechanism_;
     return std::all_of(one.clients.begin(), one.clients.end(), [&](ProcessId client) {
       return loss_of(account_, history_, client).recurs_as(loss_of(repeated.account, history, client));

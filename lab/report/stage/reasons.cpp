@@ -92,6 +92,8 @@ void Reasons::add_votes(BoxState& box, const QuorumRound& round, const ProcessSt
                              recording_.fact((&vote + 1)->asked).extra == 0;
     const bool is_unread =
         outcome == nullptr && !has_gone_on && state.halt == Halt::paused && vote.known >= state.halted_at;
+    if (!box.votes.marks.empty() && box.votes.marks.back().node == vote.node)
+      box.votes.marks.pop_back();  // asked again
     box.votes.marks.push_back({vote.node, std::string(recording_.trace().name_of(vote.node)),
                                vote.known > moment.at             ? (outcome != nullptr ? missing : awaited)
                                : vote.kind == Vote::Kind::missing ? missing

@@ -181,6 +181,12 @@ class Trial {
         lengths.insert(left - 1ms);  // shows whether that wait ends when the fault does
       for (const TrueTime time : critical_times(probe, injection_.last_begin))
         lengths.insert(time - injection_.last_begin);
+      // The probe's acquire may be refused, and then shows no lease. The longest pause that it survives leaves least.
+      for (const Acquisition& one : setup_.parent_run.history.acquisitions())
+        if (item_.kind == FaultKind::stop && one.granted && one.valid_to != TrueTime::max() &&
+            one.started.at <= injection_.last_begin && injection_.last_begin < one.granted.at &&
+            injection_.faults.back().processes.front() == setup_.parent_run.trace.name_of(one.client))
+          lengths.insert(one.valid_to - 1ms - injection_.last_begin);
     }
     std::vector<std::int64_t> found;
     for (auto length = lengths.rbegin(); length != lengths.rend(); ++length)

@@ -119,7 +119,7 @@ class Reader {
   }
 
   void fold_waits() {
-    RunMeasures::WaitSums& sums = measures_.earlier_waits ? *measures_.earlier_waits : measures_.earlier_waits.emplace();
+    RunMeasures::WaitSums& sums = measures_.earlier_waits ? *measures_.earlier_waits : measures_.earlier_waits.emplace(RunMeasures::WaitSums{});
     for (const std::int64_t wait : std::exchange(measures_.waits, {})) {
       sums.latency.add(wait);
       sums.ns += static_cast<Wide>(wait);

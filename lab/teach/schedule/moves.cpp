@@ -150,9 +150,12 @@ FaultSpec Moves::fault_of(FaultKind kind, const exports::Trip& trip) const {
 FaultSpec Moves::fault_of(FaultKind kind, ProcessId process) const {
   const std::string name(recording_.trace().name_of(process));
   if (kind != FaultKind::partition) return {.kind = kind, .processes = {name}};
-  FaultSpec fault{.kind = kind, .groups = {{name}, {}}};
+  FaultSpec fault{.kind = kind, .groups = {{}, {}}};
+  for (const ProcessId task : recording_.trace().with_all_tasks({process}))
+    fault.groups[0].emplace_back(recording_.trace().name_of(task));
   for (const ProcessInfo& other : recording_.trace().processes())
-    if (other.name != name && (allowed_ == nullptr || is_allowed({.kind = kind, .groups = {{name}, {other.name}}})))
+    if (std::ranges::count(fault.groups[0], other.name) == 0 &&
+        (allowed_ == nullptr || is_allowed({.kind = kind, .groups = {{name}, {other.name}}})))
       fault.groups[1].push_back(other.name);
   return fault;
 }

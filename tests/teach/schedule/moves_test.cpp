@@ -24,20 +24,25 @@ namespace {
 struct Played {
   explicit Played(const Scenario& scenario) : run(picture::record(scenario), stage::Telling::story) {}
 
-  /// What the screen says has happened. Other notes, the order and name of keys, and a token's digits depend on the
-  /// whole run.
+  /// What the screen says has happened. Other notes, the order and name of keys, a token's digits, the grouping of cut
+  /// links by their ends, and the tally of an attempt that is still undecided depend on the whole run.
   std::string picture_at(TrueTime at) const {
     std::string text;
     for (const Sentence& sentence : events.sentences(at, 1)) {
       // A request that has only just arrived is told with its reply, if that comes.
       const bool is_pending = sentence.text.ends_with("arrives.");
+      if (sentence.text.starts_with("A network partition")) continue;
       if (!sentence.text.ends_with("is lost.") && !sentence.is_violation && !is_pending && sentence.at == at)
         text += sentence.text + '\n';
     }
+    for (const Fact& fact : recording.trace().facts().first(recording.fact_at(at) + 1))
+      if (fact.kind == FactKind::link_cut && fact.value == 0)
+        text += fmt::format("cut {}-{} at {}\n", fact.process.value, fact.peer.value, fact.at.ns());
     stage::Snapshot snapshot = run.snapshots.at({at, recording.fact_at(at)});
     for (std::size_t i = 0; i < snapshot.boxes.size(); ++i) {
       const ClientCode code = code_of(recording, run.cast.boxes[i].members.front(), at);
       text += fmt::format("{}:{} ", code.steps.current, code.lua.current);
+      if (snapshot.boxes[i].votes.outcome.text.empty()) snapshot.boxes[i].votes = {};
       std::vector<stage::Badge>& badges = snapshot.boxes[i].badges;
       std::sort(badges.begin(), badges.end(), [](auto& a, auto& b) { return a.title < b.title; });
       std::erase_if(snapshot.boxes[i].notes,

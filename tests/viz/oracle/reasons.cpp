@@ -1,6 +1,7 @@
 #include "tests/viz/oracle/reasons.hpp"
 
 #include <algorithm>
+#include <map>
 #include <regex>
 
 namespace lockstep::oracle {
@@ -80,10 +81,11 @@ class BoxReader {
       out.push_back({"conditional write", own_.last_write.client == id_of(m[2]) &&
                                               own_.last_write.is_accepted == (m[1] == "unchanged") &&
                                               own_.last_write.is_accepted == (m[3] == "accepted")});
-    if (text == "voted for both")
-      out.push_back({"vote for both", std::ranges::count_if(truth_, [this](const TrueProcess& one) {
-                                        return !one.holds.empty() && has_granted(one, process_);
-                                      }) == 2});
+    if (text != "voted for both") return;
+    std::map<Resource, int> granted;  // holders, by lock
+    for (const TrueProcess& one : truth_)
+      if (!one.holds.empty() && has_granted(one, process_)) ++granted[one.holds.back().lock];
+    out.push_back({"vote for both", std::ranges::any_of(granted, [](const auto& lock) { return lock.second == 2; })});
   }
 
   std::vector<Statement> out;
