@@ -15,8 +15,12 @@ for release in $(releases_with assignments | sample 10); do
   # Against the release's file, and against the scenario of that name in today's catalogue.
   for exercise in scenarios/*/overrun.json overrun; do
     [ -f answers.tar.gz ] || continue
-    status 0 "$lockstep" grade "$exercise" answers
-    says out "6 of 6 passed"
+    set -- answers/*
+    [ $# -eq 6 ] || fail "$release: expected 6 answers, found $*"
+    for answer in "$@"; do # one by one, since a folder's view file is no further student
+      status 0 "$lockstep" grade "$exercise" "$answer"
+      says out "1 of 1 passed"
+    done
   done
 
   grep -H '^  "answer": ' scenarios/*/*.json | sed 's/:  "answer": "/ /; s/",$//; s/\\"/"/g' >exercises

@@ -38,7 +38,7 @@ Vote vote_of(const Account& run, const Exchange& exchange) {
 bool is_new_round(const Series& series, ProcessId node) {
   const std::vector<Vote>& votes = series.round.votes;
   const bool asks_again = series.batch == 0 && !series.round.is_renewal && votes.back().node == node &&
-                          votes.back().kind != Vote::Kind::yes && series.round.count(Vote::Kind::yes) > 0;
+                          votes.back().kind != Vote::Kind::yes && votes.front().node != node;
   return !asks_again && std::ranges::count(votes, node, &Vote::node) > 0;
 }
 

@@ -273,9 +273,10 @@ class MechanismFinder {
     const bool was_suspended = held_up(holder.client, {EntryKind::suspension}, held) > 0s;
     if (entry(EntryKind::promotion) != nullptr && !run_.has_leader() && !was_suspended) return failover;
     // Some locks expire by being overwritten. A key that was overwritten young has lost a race.
-    const bool is_race = loss->kind == EntryKind::request &&
-                         (loss->at - held.begin < 1s ||
-                          (holder.valid_to != TrueTime::max() && loss->at - held.begin < holder.valid_to - loss->at));
+    const bool is_race =
+        loss->kind == EntryKind::request &&
+        (loss->at - held.begin < 1s || (holder.valid_to != TrueTime::max() && holder.valid_to > holder.granted.at &&
+                                        loss->at - held.begin < holder.valid_to - loss->at));
     // Nothing has held up a holder whose own lease was still valid, unless its clock stood still.
     const bool may_be_late = (run_.has_leader() && run_.trace.lua_marks().empty()) ||
                              holder.valid_until == never_ends || was_suspended || lapse <= at;
