@@ -409,6 +409,9 @@ class CauseOracle {
         all.insert(all.end(), {std::abs(one.ppm) / 1e4, one.factor, one.lasts ? seconds(one.lasts->base()) : 0});
       return all;
     };
+    const Source slowdown = [this](const Who& who) {  // of faults that overlap, the product
+      return collect(who, {K::slowed}, [](auto& fact) { return static_cast<double>(fact.value) / 1000; });
+    };
     const Source rate = [this](const Who& who) {
       Numbers all;
       for (const double ppb : collect(who, {K::wall_clock_set, K::monotonic_clock_set},
@@ -448,7 +451,7 @@ class CauseOracle {
             {" is # ahead", {clock}},
             {" is # behind", {clock}},
             {"runs #", {rate}},
-            {"# times slower", {setting_of_fault}},
+            {"# times slower", {slowdown}},
             {"a TTL of #", {ttl}},
             {"with # until it expires", {ttl}},
             {"alive for #", {ttl}},

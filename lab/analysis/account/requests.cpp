@@ -163,6 +163,12 @@ class RequestReader {
     return entry;
   }
 
+  /// A request that only keeps a connection open waits for nothing, and ends with its connection.
+  bool only_keeps_open(const Exchange& exchange) const {
+    const exports::Trip& request = story_.trips[exchange.trip];
+    return !request.resource && !words_of(request.operation).has_payload;
+  }
+
   void add_pending(const Exchange& exchange) {
     std::vector<const Exchange*>& pending = pending_[exchange.client.value];
     if (std::count(pending.begin(), pending.end(), &exchange) > 0) return;
@@ -186,10 +192,9 @@ class RequestReader {
     if (!run_.has_leader()) add_pending(*exchange);  // a server's queue may be longer
     const exports::Trip& request = story_.trips[exchange->trip];
     const TrueTime replied = exchange->reply ? story_.trips[*exchange->reply].sent : story_.end;
-    // A request that only keeps a connection open waits for nothing.
-    if (replied - fact.at <= prompt_reply_max || (!request.resource && !words_of(request.operation).has_payload))
-      return;
+    if (replied - fact.at <= prompt_reply_max || only_keeps_open(*exchange)) return;
     Entry& entry = add(*exchange, EntryKind::request, Answer::waits);
+    if (run_.service.confirmations.has(request.operation)) return;  // it waits for replicas
     if (run_.service.blocks || run_.service.watches.has(request.operation))
       entry.found = owner_on(fact.process, entry.lock);
   }
@@ -300,10 +305,11 @@ class RequestReader {
       const bool is_now = one->server == change.process &&
                           (one->executed == change.at || (one->reply && story_.trips[*one->reply].sent == change.at));
       if (run_.has_leader() ? takes && !is_locking : !is_now) continue;
-      // A request that only keeps a connection open ends with it.
+      // A request that was given up long ago may never have been executed, and a session has other renewals.
+      if (kind == Change::retimed && !is_now && one->life.end < change.at) continue;
       if (one->reply &&
           static_cast<ReplyError>(facts_[story_.trips[*one->reply].sent_fact].extra) == ReplyError::closed &&
-          !request.resource && change.at - request.sent > prompt_reply_max && !words_of(request.operation).has_payload)
+          only_keeps_open(*one) && change.at - request.sent > prompt_reply_max)
         continue;
       const int fit = (is_now && one->executed == change.at ? 4 : 0) + (is_locking == takes ? 2 : 0) +
                       (request.resource == change.resource && (kind != Change::retimed || !run_.has_leader()) ? 1 : 0);

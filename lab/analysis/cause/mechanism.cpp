@@ -20,7 +20,7 @@ using Change = KeyChange::Kind;
 using enum Mechanism;
 
 template <class Matches>
-const Entry* first_in(const Selection& entries, Matches matches) {
+const Entry* first_in(std::span<const Entry* const> entries, Matches matches) {
   const auto found = std::find_if(entries.begin(), entries.end(), [&](const Entry* one) { return matches(*one); });
   return found == entries.end() ? nullptr : *found;
 }
@@ -190,6 +190,10 @@ class MechanismFinder {
     }
     const bool are_disjoint =
         !run_.has_leader() && std::none_of(keys.begin(), keys.end(), [](auto& one) { return one.second == 3; });
+    // After an earlier failover, two servers may each take themselves for the master.
+    if (are_disjoint && first_in(account::during(run_.of_world(), {TrueTime(), at}),
+                                 [](const Entry& one) { return one.kind == EntryKind::promotion; }) != nullptr)
+      return failover;
     return are_disjoint ? disjoint_quorums
                         : wrong_clock({holders.front()->counts_from, at}, 1ms).value_or(granted_while_held);
   }
@@ -255,9 +259,7 @@ class MechanismFinder {
                                  return one.kind == EntryKind::server_event && one.peer == holder.client;
                                }) != nullptr;
       return overrun(holder, end, at)
-          .value_or(has_lost_session             ? session_ended
-                    : fits_unpaused(holder, end) ? paused_past_expiry
-                                                 : work_outlasted_lease);
+          .value_or(has_lost_session ? session_ended : largest_delay(holder, end).value_or(work_outlasted_lease));
     }
     if (loss->kind == EntryKind::request && loss->has(Change::deleted) &&
         (holder.others_max == 0 || (loss->changes.front().owner == holder.client && !loss->has(Change::created))))
@@ -287,15 +289,27 @@ class MechanismFinder {
                                                                                                   : lease_overestimated;
   }
 
-  /// Whether it would have left by `end` without its pauses, also those that the violation does not need.
-  bool fits_unpaused(const Acquisition& holder, TrueTime end) const {
+  /// The largest of its delays, if it would have left by `end` without them all. The violation may need none by itself.
+  std::optional<Mechanism> largest_delay(const Acquisition& holder, TrueTime end) const {
     const TimeSpan inside{holder.granted.at, holder.belief_ended.at};
-    if (holder.why_ended == BeliefEnd::still_inside || holder.why_ended == BeliefEnd::crashed) return false;
-    Duration pauses{0};
-    for (const Entry* const one : account::during(run_.of_world(), {TrueTime(), inside.end}))
-      if ((one->kind == EntryKind::pause || one->kind == EntryKind::suspension) && hits(*one, holder.client))
-        pauses += std::max<Duration>(overlap(span_of(run_, *one), inside), 0s);
-    return pauses > 0s && inside.end - pauses <= end;
+    if (holder.why_ended == BeliefEnd::still_inside || holder.why_ended == BeliefEnd::crashed) return std::nullopt;
+    std::map<Mechanism, Duration> delays;
+    for (const Entry* const one : account::during(run_.of_world(), {TrueTime(), inside.end})) {
+      if (one->subject != holder.client || !one->is_fault() || one->is_clock_fault()) continue;
+      const Duration part = std::max<Duration>(overlap(span_of(run_, *one), inside), 0s);
+      if (one->kind == EntryKind::pause || one->kind == EntryKind::suspension) delays[paused_past_expiry] += part;
+      if (one->kind == EntryKind::slowdown && one->value > 1000)
+        delays[slowed_past_expiry] += part - part / one->value * 1000;
+    }
+    for (const exports::Exchange& one : run_.story.exchanges)
+      if (one.client == holder.client && run_.has_role(one.server, Role::store) && overlap(one.life, inside) > 1s)
+        delays[slow_store] += overlap(one.life, inside);
+    const Entry* const key = entry([&holder](const Entry& one) { return takes_key(one, holder); });
+    if (key != nullptr && inside.begin - key->at > 1s) delays[expired_when_granted] = inside.begin - key->at;
+    Duration sum{0};
+    for (const auto& [mechanism, delay] : delays) sum += delay;
+    if (sum == 0s || inside.end - sum > end) return std::nullopt;
+    return std::max_element(delays.begin(), delays.end(), [](auto& a, auto& b) { return a.second < b.second; })->first;
   }
 
   static bool is_foreign_renewal(const Entry& one, const Acquisition& holder) {
@@ -535,6 +549,7 @@ class MechanismFinder {
       return one.answer == Answer::waits && overlap(one.exchange->life, wait) * 2 > wait.length();
     });
     if (waits != nullptr) {
+      if (run_.service.confirmations.has(run_.request_of(*waits).operation)) return servers_unavailable;
       const auto joins = [this](const Entry& one) {
         return run_.is_lock_request(one) && one.answer != Answer::refused;
       };
@@ -640,12 +655,23 @@ class MechanismFinder {
     if (is_open)
       return answer->answer == Answer::waits && !run_.is_lock_request(*answer) && cut == nullptr ? lost_wakeup
                                                                                                  : hung_request;
-    if (answer == nullptr || dominates(span.length())) return no_retry;
+    if (answer == nullptr || dominates(span.length())) return keeps_asking(waiter, span) ? requests_refused : no_retry;
     if (std::none_of(answer->changes.begin(), answer->changes.end(),
                      [answer](const KeyChange& one) { return one.key == answer->lock || one.kind == Change::created; }))
       return answer->answer == Answer::timed_out && has_own_key(waiter, wait_.end) ? lost_reply : requests_refused;
     if (answer->exchange->end != exports::Exchange::End::answered) return lost_reply;
     return has_split_votes() ? livelock : discarded_grant;
+  }
+
+  /// The history leaves out requests that only read, such as those of a waiter that polls.
+  bool keeps_asking(ProcessId waiter, TimeSpan span) const {
+    Duration silence{0};
+    TrueTime since = span.begin;
+    for (const exports::Exchange& one : run_.story.exchanges)
+      if (one.client == waiter && one.life.begin > since && one.life.begin < span.end &&
+          run_.story.trips[one.trip].resource && run_.has_role(one.server, Role::node))
+        silence = std::max(silence, one.life.begin - std::exchange(since, one.life.begin));
+    return std::max(silence, span.end - since) * 4 < span.length();
   }
 
   /// Waiters that have a key on one node find each other's on another.
@@ -680,6 +706,12 @@ class MechanismFinder {
         return call->started.at >= due.begin && paused(call->client, due) > 0s ? paused_client : job_skipped;
     if (entry([](const Entry& one) { return one.kind == EntryKind::server_event && one.lock; }) != nullptr)
       return requests_refused;
+    // A key blocks nobody while its only server answers nobody.
+    if (node_count() == 1 && fault([&](const Entry& one) {
+                               return one.kind == EntryKind::pause && run_.has_role(one.subject, Role::node) &&
+                                      overlap(span_of(run_, one), due) == due.length();
+                             }) != nullptr)
+      return servers_unavailable;
     if (const Entry* const key = blocking_key(due, 900ms)) return orphan(*key, {std::max(due.begin, key->at), due.end});
     if (fault([&](const Entry& one) {
           return run_.has_role(one.subject, Role::client) && paused(one.subject, due) > 0s;

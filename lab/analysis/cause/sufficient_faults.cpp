@@ -232,6 +232,14 @@ class FaultReduction {
     return std::nullopt;
   }
 
+  static std::vector<std::pair<account::KeyChange::Kind, ProcessId>> key_changes(const ViolationHistory& history) {
+    std::vector<std::pair<account::KeyChange::Kind, ProcessId>> found;
+    for (const Entry* const one : history.entries)
+      for (const account::KeyChange& change : one->changes)
+        if (change.begins_key() || change.ends_key()) found.emplace_back(change.kind, change.owner);
+    return found;
+  }
+
   bool is_same(const Violation& one, const Run& again) const {
     if (one.check != violation_.check || one.resource != violation_.resource || one.at > window_.end ||
         one.at + one.lasted < window_.begin || (one.check == Check::never_ran && one.at != violation_.at))
@@ -245,13 +253,16 @@ class FaultReduction {
       return false;
     if (one.at != violation_.at && has_violation_like(run_, one)) return false;
     // What ended a key, or left it without a holder, is a cause even if the violation would have come anyway.
+    if (mechanism_ == Mechanism::unprotected_access) return true;
     if (one.check == Check::token_order ? !counter_lost_at(history_)
                                         : is_liveness(one.check) && !leaves_orphan(mechanism_))
       return true;
     const RunAccount repeated(again);
     const ViolationHistory history = history_of(repeated.account, one, false);
     if (one.check == Check::token_order) return counter_lost_at(history) == counter_lost_at(history_);
-    if (is_liveness(one.check)) return mechanism_in(repeated.account, one, history) == mechanism_;
+    if (is_liveness(one.check))
+      return mechanism_in(repeated.account, one, history) == mechanism_ ||
+             key_changes(history) == key_changes(history_);
     return std::all_of(one.clients.begin(), one.clients.end(), [&](ProcessId client) {
       return loss_of(account_, history_, client).recurs_as(loss_of(repeated.account, history, client));
     });
