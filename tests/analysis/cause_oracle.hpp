@@ -214,18 +214,20 @@ class CauseOracle {
     }
   }
 
-  /// A time has three decimals, and a length three significant digits.
+  /// A time has three decimals, and a length three significant digits, but whole milliseconds.
   static bool read_number(const std::string& text, std::size_t& at, std::vector<std::pair<double, double>>& numbers) {
     const std::string digits = text.substr(at, text.find_first_not_of("0123456789.", at) - at);
     if (digits.empty() || digits.front() == '.' || (at > 0 && text[at - 1] != ' ')) return false;
     at += digits.size();
     double value = std::stod(digits), error = 0;
-    for (const auto& [unit, scale] : {std::pair(" s", 1.0), {" ms", 1e-3}, {" us", 1e-6}, {" ns", 1e-9}}) {
+    for (const auto& [unit, scale] :
+         {std::pair(" s", 1.0), {" ms", 1e-3}, {"ms", 1e-3}, {" us", 1e-6}, {" ns", 1e-9}}) {
       const std::size_t after = at + std::string_view(unit).size();
       if (text.compare(at, after - at, unit) != 0 || (after < text.size() && std::isalpha(text[after]) != 0)) continue;
       at = after;
       value *= scale;
       error = digits.find('.') != std::string::npos && digits.size() - digits.find('.') > 3 ? 5.01e-4 : value / 100;
+      if (std::string_view(unit) == " ms" && value >= 1e-3) error = std::max(error, 5.01e-4);
       break;
     }
     numbers.emplace_back(value, error);

@@ -145,7 +145,9 @@ class MechanismFinder {
   std::optional<Mechanism> wrong_clock(TimeSpan span, Duration least) const {
     std::optional<Mechanism> found;
     for (const Entry* const one : history_.faults) {
-      if (!one->is_clock_fault() || run_.has_role(one->subject, Role::store)) continue;
+      if (!one->is_clock_fault() || run_.has_role(one->subject, Role::store) ||
+          run_.has_role(one->subject, Role::monitor))
+        continue;
       const bool is_client = run_.has_role(one->subject, Role::client);
       const Duration total = clock_error(one->subject, span, true);
       const Duration gain =
@@ -328,7 +330,7 @@ class MechanismFinder {
             nullptr &&
         entry([&holder](const Entry& one) { return takes_key(one, holder); }) == nullptr)
       return session_ended;
-    if (granted >= end) return expired_when_granted;
+    if (granted >= end) return wrong_clock({holder.started.at, granted}, 1s).value_or(expired_when_granted);
     const auto is_own = [&holder](const Entry& one) {
       return one.acquisition == holder.id && one.phase == Phase::inside;
     };
@@ -520,6 +522,12 @@ class MechanismFinder {
     const Acquisition* const call = run_.history.find(key.acquisition);
     if (call == nullptr) return orphaned_key;
     if (key.has(Change::restored) && call->release_outcome == Outcome::yes) return key_restored;
+    // Its release has taken effect, so a crash afterwards has not left the key.
+    if (call->crashed && entry([&](const Entry& one) {
+                           return one.acquisition == call->id && one.phase == Phase::releasing &&
+                                  one.server == key.server && one.has(Change::retimed);
+                         }) != nullptr)
+      return orphaned_key;
     if (call->crashed.at <= wait.begin + wait.length() / 10 &&
         fault([call](const Entry& one) { return one.kind == EntryKind::crash && one.subject == call->client; }) !=
             nullptr)
@@ -616,7 +624,9 @@ class MechanismFinder {
     if (has_split_votes()) return livelock;
     if (const Entry* const key = blocking_key(wait_, wait_.length() / 5)) return orphan(*key, wait_);
     if (const std::optional<Mechanism> clock = wrong_clock(wait_, wait_.length() / 2)) return *clock;
-    if (entry([](const Entry& one) { return one.answer == Answer::refused && one.found == one.subject; }) != nullptr)
+    if (entry([this](const Entry& one) {
+          return one.answer == Answer::refused && one.found == one.subject && one.at >= wait_.begin;
+        }) != nullptr)
       return discarded_grant;
     if (entry([](const Entry& one) { return one.answer == Answer::queued && one.peer == one.subject; }) != nullptr)
       return self_blocked;

@@ -37,6 +37,11 @@ Loss loss_of(const Account& run, const ViolationHistory& history, ProcessId clie
     if (const Entry* const end = loss_of(run, history, *call))
       return {end->changes.front().kind, end->is_request() ? end->subject : ProcessId(), end->at,
               end->at - call->counts_from};
+    // A lease that was renewed again before the release has lost nothing.
+    const std::vector<TimeSpan> lapses = run.history.lapses(*call);
+    if (!lapses.empty() && lapses.back().end < std::min(call->belief_ended.at, history.calls.back()->granted.at) &&
+        call->belief_ended.at <= history.calls.back()->granted.at)
+      continue;
     for (const Entry* const entry : history.entries)
       if (entry->kind == account::EntryKind::lease_end && entry->acquisition == call->id)
         return {account::KeyChange::Kind::expired, {}, entry->at, entry->at - call->counts_from};
