@@ -342,10 +342,15 @@ class CauseOracle {
   /// them.
   Numbers lengths_of_requests(const Who& who) const {
     std::map<MessageId, TrueTime> sent;
+    std::map<ProcessId, TrueTime> last_for_key;  // a new leader may commit it long afterwards
     Numbers found;
     for (const Fact& fact : trace_.facts()) {
-      if (fact.kind == K::message_sent && is(Role::client, fact.process) && who.contains(fact.process))
+      if (fact.kind == K::message_sent && is(Role::client, fact.process) && who.contains(fact.process)) {
         sent.emplace(fact.message, fact.at);
+        if (fact.resource) last_for_key[fact.process] = fact.at;
+      }
+      if (const auto last = last_for_key.find(fact.peer); fact.kind == K::key_set && last != last_for_key.end())
+        found.push_back(seconds(fact.at - last->second));
       if (const auto request = sent.find(fact.message); request != sent.end())
         found.push_back(seconds(fact.at - request->second));
       if ((fact.kind == K::key_set || fact.kind == K::key_retimed || fact.kind == K::key_deleted) &&
