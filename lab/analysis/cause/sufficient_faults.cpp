@@ -267,7 +267,7 @@ class FaultReduction {
     if (one.check == Check::token_order) return counter_lost_at(history) == counter_lost_at(history_);
     if (is_liveness(one.check))
       return mechanism_in(repeated.account, one, history) == mechanism_ ||
- (mechanism_ == Mechanism::orphaned_key && key_changes(history) == key_changes(history_));
+             (mechanism_ == Mechanism::orphaned_key && key_changes(history) == key_changes(history_));
     return std::all_of(one.clients.begin(), one.clients.end(), [&](ProcessId client) {
       return loss_of(account_, history_, client).recurs_as(loss_of(repeated.account, history, client));
     });
