@@ -130,8 +130,6 @@ Duration length_of_run(const Scenario& scenario, std::optional<Duration> until) 
   return std::min(scenario.duration, until.value_or(scenario.duration));
 }
 
-bool works_for_ever(const Scenario& scenario) { return has_endless_work(scenario); }
-
 bool is_steady(const Scenario& scenario) {
   // The workers of jobs go on as long as there are jobs.
   const auto others = static_cast<std::ptrdiff_t>(scenario.jobs ? scenario.jobs->first_worker : scenario.clients.size());

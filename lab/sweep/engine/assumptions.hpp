@@ -17,9 +17,6 @@ std::string usual_words(const Distribution& distribution);
 /// How long a run is.
 Duration length_of_run(const Scenario& scenario, std::optional<Duration> until);
 
-/// Whether some client, or the jobs, never come to an end.
-bool works_for_ever(const Scenario& scenario);
-
 /// Whether it goes on as it began: everybody works to the end, and faults come at random. Then one may say how often
 /// something happens in an hour of operation; a story that is over says nothing about the time after it.
 bool is_steady(const Scenario& scenario);

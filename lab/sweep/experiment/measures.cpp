@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "lab/report/table.hpp"
+#include "lab/scenario/format/workload.hpp"
 #include "lab/sweep/engine/answer.hpp"
 #include "lab/sweep/engine/assumptions.hpp"
 #include "lab/sweep/engine/chart_text.hpp"
@@ -121,7 +122,7 @@ bool ends_too_soon(const SweepReport& report, std::size_t point, std::size_t hit
   const PointFigures& figures = report.figures[point];
   const std::uint64_t missed = figures.after_end.of(hit) + (is_data_check(hit) ? figures.after_end.unfinished : 0);
   // Where work goes on for ever, runs of any length miss a few violations.
-  return missed > (works_for_ever(report.points[point].scenario) ? figures.checks[hit].runs : 0);
+  return missed > (has_endless_work(report.points[point].scenario) ? figures.checks[hit].runs : 0);
 }
 
 bool counts_only_grants(std::string_view metric) { return metric.starts_with("acquire_latency"); }

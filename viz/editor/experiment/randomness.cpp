@@ -5,6 +5,7 @@
 #include "lab/input/units.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/format/vocabulary.hpp"
+#include "lab/scenario/format/workload.hpp"
 #include "lab/scenario/value_list.hpp"
 #include "lab/sweep/engine/assumptions.hpp"
 #include "viz/editor/experiment/settings.hpp"
@@ -87,7 +88,7 @@ void spread_times(Json& scenario, std::string_view kind, bool is_on) {
 Json with_time_to_finish(Json scenario, const std::string& file) {
   using namespace std::chrono_literals;
   const std::optional<Scenario> read = read_scenario_json(scenario, file, directory_of(file)).scenario;
-  if (!read || works_for_ever(*read)) return scenario;
+  if (!read || has_endless_work(*read)) return scenario;
   Duration longest = duration_at(scenario.at("algorithm"), "ttl").value_or(0s);
   if (longest == LockOptions::no_ttl) longest = 0s;
   for (const FaultSpec& fault : read->faults)
