@@ -39,7 +39,7 @@ inline constexpr Duration duration = std::chrono::hours(1'000);        ///< of a
 inline constexpr Duration any_duration = std::chrono::hours(100'000);  ///< of anything else, some eleven years
 
 inline constexpr double events = 5e9;  ///< of a run
-/// After each so many events, a run ends if at that rate it would exceed the limit.
+/// After each so many events, a run ends if at that rate it would exceed the limit: tenfold, if all its work can end.
 inline constexpr std::uint64_t events_between_forecasts = 50'000'000;
 /// That a run keeps at once. Each takes 64 bytes, so this is a gigabyte.
 inline constexpr std::uint64_t facts = 16'000'000;

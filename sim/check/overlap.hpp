@@ -56,7 +56,7 @@ void for_each_overlap(const History& history, std::span<const Holding> holdings,
     const auto others = static_cast<std::int64_t>(ends.size());
     if (others > others_max) {
       ends.push_back(later.end);
-      const auto enough_have_left = ends.begin() + (others - others_max - 1);
+      const auto enough_have_left = ends.begin() + static_cast<std::ptrdiff_t>(others - others_max - 1);
       std::nth_element(ends.begin(), enough_have_left, ends.end());
       found(*strictest, later, *enough_have_left);
     }

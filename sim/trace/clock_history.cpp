@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <numeric>
 
+#include "sim/kernel/assert.hpp"
+
 namespace lockstep {
 namespace {
 
@@ -32,6 +34,20 @@ Duration ClockHistory::read(ProcessId process, ClockKind clock, TrueTime at) con
   auto after = std::upper_bound(segments.begin(), segments.end(), at,
                                 [](TrueTime t, const ClockSegment& segment) { return t < segment.since(); });
   return after == segments.begin() ? segments.front().read(at) : std::prev(after)->read(at);
+}
+
+Duration ClockHistory::read(const Trace& trace, const Fact& fact, ClockKind clock) const {
+  const auto index = static_cast<std::size_t>(&fact - trace.facts().data());
+  SIM_ASSERT(index < trace.facts().size(), "only a fact's place in the trace orders it within its instant");
+  const auto segments = this->segments(fact.process, clock);
+  auto segment = std::prev(std::partition_point(segments.begin() + 1, segments.end(),
+                                                [&fact](const ClockSegment& one) { return one.since() <= fact.at; }));
+  const FactKind kind = clock == ClockKind::wall ? FactKind::wall_clock_set : FactKind::monotonic_clock_set;
+  const auto all = trace.clock_facts();
+  for (auto later = std::upper_bound(all.begin(), all.end(), index);
+       later != all.end() && trace.facts()[*later].at == fact.at && segment != segments.begin(); ++later)
+    if (trace.facts()[*later].process == fact.process && trace.facts()[*later].kind == kind) --segment;
+  return segment->read(fact.at);
 }
 
 TrueTime ClockHistory::first_at(ProcessId process, ClockKind clock, Duration reading, TrueTime from) const {

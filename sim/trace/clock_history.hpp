@@ -18,6 +18,9 @@ class ClockHistory {
 
   /// What `process` read on its `clock` at true time `at`.
   Duration read(ProcessId process, ClockKind clock, TrueTime at) const;
+  /// What the process of this fact read then, before a jump that came later in the same instant.
+  /// Needs: the trace of this history, and one of its own facts, not a copy.
+  Duration read(const Trace& trace, const Fact& fact, ClockKind clock) const;
 
   /// The first true time, not before `from`, at which the clock reads at least `reading`;
   /// TrueTime::max() when that does not happen on the recorded segments (the last one goes on for ever).

@@ -835,6 +835,21 @@ TEST_CASE("a script's lease on etcd that nothing renews says so, and a get how m
       ContainsSubstring("a's lease expires without any request to renew it") && ContainsSubstring("succeeded, no key"));
 }
 
+TEST_CASE("a jump of the wall clock in the instant of a grant does not shorten a TTL on the monotonic clock") {
+  const auto ttl_of_first_key = [](const std::string& jump) {
+    const Run done =
+        run(two_writers(R"({"nodes": {"service": "etcd"}, "algorithm": {"name": "etcd-mutex", "ttl": "10s"}})",
+                        R"({"at": "2s", "crash": "a"})" + jump),
+            {.until = 10500ms});
+    const exports::Story story(done.trace, done.history);
+    REQUIRE(story.clock_steps.size() == (jump.empty() ? 0 : 1));
+    REQUIRE_FALSE(story.keys.empty());
+    CHECK(story.keys.front().end == exports::KeyLease::End::alive);
+    return story.keys.front().due - story.keys.front().life.begin;
+  };
+  CHECK(ttl_of_first_key(R"(, {"when": {"fact": "key_set"}, "step_clock": "n1", "by": "9s"})") == ttl_of_first_key(""));
+}
+
 TEST_CASE("an operator's deletion is one step") {
   const std::string cause = reported_cause(two_writers("{}", R"({"at": "2s", "delete_key": "l"})"));
   CHECK_THAT(cause, ContainsSubstring("an operator deletes a's key") && !ContainsSubstring("the fault"));

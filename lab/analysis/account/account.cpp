@@ -150,20 +150,6 @@ void Account::index() {
   }
 }
 
-Duration Account::reading_at(std::size_t fact, ClockKind clock) const {
-  const Fact& own = trace.facts()[fact];
-  const auto segments = story.clocks.segments(own.process, clock);
-  auto segment = std::partition_point(segments.begin() + 1, segments.end(),
-                                      [&own](const ClockSegment& one) { return one.since() <= own.at; }) -
-                 1;
-  const FactKind kind = clock == ClockKind::wall ? FactKind::wall_clock_set : FactKind::monotonic_clock_set;
-  const auto& all = trace.clock_facts();
-  for (auto later = std::upper_bound(all.begin(), all.end(), fact);
-       later != all.end() && trace.facts()[*later].at == own.at && segment != segments.begin(); ++later)
-    if (trace.facts()[*later].process == own.process && trace.facts()[*later].kind == kind) --segment;
-  return segment->read(own.at);
-}
-
 const Entry& Account::entry_of(const Violation& violation) const {
   if (std::less_equal()(violations.data(), &violation) && std::less()(&violation, std::to_address(violations.end())))
     return *of_violations_[static_cast<std::size_t>(&violation - violations.data())];

@@ -39,8 +39,6 @@ class Account {
   /// Faults, their ends, and what happens in groups of servers.
   const Selection& of_world() const { return world_; }
   const Entry& entry_of(const Violation& violation) const;
-  /// What the process of this fact of the trace read then, before a jump that came later in the same instant.
-  Duration reading_at(std::size_t fact, ClockKind clock) const;
   /// What its server has done with it at last; nullptr if it has done nothing.
   const Entry* answer_to(const exports::Exchange& request) const {
     return answers_[static_cast<std::size_t>(&request - story.exchanges.data())];

@@ -94,8 +94,7 @@ class ClientReader {
 
   std::optional<Duration> validity_in(const Fact& fact) const {
     if (fact.value == never_ends) return std::nullopt;
-    return Duration(fact.value) -
-           run_.reading_at(static_cast<std::size_t>(&fact - run_.trace.facts().data()), fact.clock);
+    return Duration(fact.value) - run_.story.clocks.read(run_.trace, fact, fact.clock);
   }
 
   void add_grant(Entry& grant, const Acquisition& call) {

@@ -344,7 +344,7 @@ class RequestReader {
     if (deadline == no_deadline) return std::nullopt;
     const Duration now = run_.trace.expires_by_clients(fact.resource)
                              ? story_.wall_start + fact.at.since_zero()
-                             : run_.reading_at(static_cast<std::size_t>(&fact - facts_.data()), ClockKind::wall);
+                             : story_.clocks.read(run_.trace, fact, ClockKind::wall);
     // A server counts a TTL from the beginning of its present millisecond.
     return std::chrono::ceil<std::chrono::milliseconds>(Duration(deadline) - now);
   }

@@ -54,7 +54,8 @@ class Teller {
         // Only a leader counts such a TTL down, and a new one begins anew.
         if (ttl_clock_ == ClockKind::monotonic)
           for (auto& open : open_keys_)
-            if (open.second.timed_at < fact.at && !trace_.expires_by_clients(open.first.second)) open.second.deadline = no_deadline;
+            if (open.second.timing != nullptr && open.second.timing->at < fact.at && !trace_.expires_by_clients(open.first.second))
+              open.second.timing = nullptr;
         break;
       case FactKind::monotonic_clock_set:
       case FactKind::wall_clock_set:
@@ -340,16 +341,13 @@ class Teller {
   using KeyPlace = std::pair<ProcessId, Resource>;
   struct OpenKey {
     std::size_t index;
-    std::int64_t deadline;  // on the node's wall clock
-    TrueTime timed_at;      // the deadline holds from here on
+    const Fact* timing;  // that gave it its present deadline; nullptr: none counts
   };
 
   /// When the key is gone by the node's own clock if nothing else happens.
   TrueTime expiry_of(ProcessId node, const OpenKey& key) {
-    if (key.deadline == no_deadline) return TrueTime::max();
-    // Redis compares whole milliseconds, and in the very millisecond of its deadline a key still exists.
-    const TrueTime due = KeyDeadline{node, story_.keys[key.index].resource, Duration(key.deadline) + 1ms, key.timed_at}
-        .in_true_time(trace_, story_, ttl_clock_);
+    if (key.timing == nullptr || key.timing->value == no_deadline) return TrueTime::max();
+    const TrueTime due = key_deadline(trace_, story_, *key.timing, ttl_clock_);
     story_.keys[key.index].due = due;
     // A server that is down keeps the key until it restarts.
     const auto crashes = crashes_.find(node);
@@ -386,15 +384,14 @@ class Teller {
     key.token = fact.token;
     key.life = {fact.at, TrueTime::max()};
     key.fact = index;
-    open_keys_[place] = {story_.keys.size(), fact.value, fact.at};
+    open_keys_[place] = {story_.keys.size(), &fact};
     story_.keys.push_back(key);
   }
 
   void take_key_retimed(const Fact& fact) {
     auto open = open_keys_.find({fact.process, fact.resource});
     if (open == open_keys_.end()) return;
-    open->second.deadline = fact.value;
-    open->second.timed_at = fact.at;
+    open->second.timing = &fact;
     story_.keys[open->second.index].retimed.push_back(fact.at);
   }
 

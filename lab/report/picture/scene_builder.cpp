@@ -321,8 +321,7 @@ void SceneBuilder::add_timer(std::size_t index) {
   if (key == story_.keys.rend()) return;
   timer.item.ref = narrow(static_cast<std::size_t>(&*key - story_.keys.data()));
   if (fact.value == no_deadline) return;
-  const TrueTime until =
-      KeyDeadline{fact.process, fact.resource, Duration(fact.value) + 1ms, fact.at}.in_true_time(trace_, story_, ttl_clock_);
+  const TrueTime until = key_deadline(trace_, story_, fact, ttl_clock_);
   timer.item.end = until == TrueTime::max() ? scene_.end : until.ns();
   open_timers_.push_back({(std::uint64_t{fact.process.value} << 32) | fact.resource.value, timers_.size()});
   timers_.push_back(timer);
