@@ -850,6 +850,17 @@ TEST_CASE("a jump of the wall clock in the instant of a grant does not shorten a
   CHECK(ttl_of_first_key(R"(, {"when": {"fact": "key_set"}, "step_clock": "n1", "by": "9s"})") == ttl_of_first_key(""));
 }
 
+TEST_CASE("a reader that lengthens the TTL of a shared key is not why another reader loses it") {
+  Json patch = Json::parse(R"({
+    "duration": "30s", "algorithm": {"name": null, "ttl": "10s", "retry_count": "forever"},
+    "clients": {
+      "a": {"does": [{"acquire": "l", "shared": true}, {"work": "5s"}, {"release": "l"}]},
+      "b": {"does": [{"acquire": "l", "shared": true}, {"work": "1s"}, {"release": "l"}]},
+      "c": {"starts": "4s", "does": [{"acquire": "l"}, {"work": "1s"}, {"release": "l"}]}}})");
+  patch["algorithm"]["lua"] = LOCKSTEP_SOURCE_DIR "/examples/lua/read-write.lua";
+  check_cause(two_writers(patch.dump(), R"({"at": "2s", "suspend": "a"})"), "paused_past_expiry", {"a is suspended"});
+}
+
 TEST_CASE("an operator's deletion is one step") {
   const std::string cause = reported_cause(two_writers("{}", R"({"at": "2s", "delete_key": "l"})"));
   CHECK_THAT(cause, ContainsSubstring("an operator deletes a's key") && !ContainsSubstring("the fault"));

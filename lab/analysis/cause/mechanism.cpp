@@ -314,11 +314,13 @@ class MechanismFinder {
     return std::max_element(delays.begin(), delays.end(), [](auto& a, auto& b) { return a.second < b.second; })->first;
   }
 
+  /// Another client has cut its key's TTL, or it has renewed a key that it does not share. A longer TTL loses no key.
   static bool is_foreign_renewal(const Entry& one, const Acquisition& holder) {
     return one.kind == EntryKind::request &&
            std::any_of(one.changes.begin(), one.changes.end(), [&](const KeyChange& change) {
              return change.kind == Change::retimed && change.owner && change.owner != one.subject &&
-                    (one.subject == holder.client || change.owner == holder.client);
+                    (change.owner == holder.client ? change.shortens_ttl()
+                                                   : one.subject == holder.client && holder.others_max == 0);
            });
   }
 
