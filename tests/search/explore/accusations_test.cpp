@@ -44,26 +44,27 @@ void check_accusations(const Scenario& scenario, const Options& options, const s
 
 TEST_CASE("under any single fault, a built-in lock breaks only what is documented", "[explore][exhaustive]") {
   // See docs/known-failures.md.
-  const std::map<std::string_view, std::set<std::string_view>> known = {{"setnx", {"expiry"}},
-                                                                        {"setnx-expire", {"expiry"}},
-                                                                        {"setnx-expire-always", {"expiry"}},
-                                                                        {"set-blind-del", {"ownership"}},
-                                                                        {"set-get-del", {"ownership"}},
-                                                                        {"etcd-mutex", {"ownership"}},
-                                                                        {"etcd-mutex-3.4", {"ownership"}},
-                                                                        {"zookeeper-node", {"ownership"}},
-                                                                        {"redisson-fair-lock", {"availability"}},
-                                                                        {"redisson-write-lock", {"availability"}},
-                                                                        {"redisson-semaphore", {"availability"}},
-                                                                        {"redisson-permit-semaphore", {"availability"}},
-                                                                        {"redisson-redlock", {"availability"}},
+  const std::map<std::string_view, std::set<std::string_view>> known = {
+      {"setnx", {"expiry", "ownership"}},
+      {"setnx-expire", {"expiry", "ownership"}},
+      {"setnx-expire-always", {"expiry", "ownership"}},
+      {"set-blind-del", {"ownership"}},
+      {"set-get-del", {"ownership"}},
+      {"etcd-mutex", {"ownership"}},
+      {"etcd-mutex-3.4", {"ownership"}},
+      {"zookeeper-node", {"ownership"}},
+      {"redisson-fair-lock", {"availability"}},
+      {"redisson-write-lock", {"availability"}},
+      {"redisson-semaphore", {"availability"}},
+      {"redisson-permit-semaphore", {"availability"}},
+      {"redisson-redlock", {"availability"}},
 
-                                                                        {"node-redlock", {"elapsed_time", "validity"}},
-                                                                        {"redsync", {"ownership"}},
-                                                                        {"redlock-py", {"availability", "validity"}},
-                                                                        {"redlock-net", {"renewal"}},
-                                                                        {"laravel-scheduler", {"ownership"}},
-                                                                        {"sidekiq-unique-jobs", {"expiry"}}};
+      {"node-redlock", {"elapsed_time", "validity"}},
+      {"redsync", {"ownership"}},
+      {"redlock-py", {"availability", "validity"}},
+      {"redlock-net", {"renewal"}},
+      {"laravel-scheduler", {"ownership"}},
+      {"sidekiq-unique-jobs", {"expiry"}}};
   for (const Algorithm& lock : algorithms()) {
     CAPTURE(lock.name);
     Json json = two_workers_json();
