@@ -37,7 +37,10 @@ void check_random_events(int events) {
       viewer.perform("experiment.runs", "1");
       const std::vector<Offer> sliders = viewer.app().actions().find("experiment.vary")->offers(viewer.model());
       if (!sliders.empty()) viewer.app().perform(sliders[dice.below(sliders.size())].intent);
-      while (viewer.app().panel("experiment")->is_busy()) viewer.frames(1);
+      // Random clicks can make a grid of any size, so a long experiment is clicked on while it runs.
+      const auto has_chart = [&viewer] { return viewer.app().marks().all().contains("experiment/chart"); };
+      for (int frame = 0; viewer.app().panel("experiment")->is_busy() && (frame < 200 || !has_chart()); ++frame)
+        viewer.frames(1);
       viewer.frames(2);
       if (viewer.click("experiment/chart", dice.part())) ++plots_seen;
     }
