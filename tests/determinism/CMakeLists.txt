@@ -40,7 +40,7 @@ if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR NOT CMAKE_BUILD_TYPE STREQUAL "Re
   compilers_test("the same digests from g++ -O3" "slow;exhaustive" g++ -O3)
 endif()
 compilers_test("random input to the viewer under the sanitizers" "slow;exhaustive" clang++-22 -O1 viewer)
-compilers_test("many random faults under the sanitizers" "slow;exhaustive" clang++-22 -O0 faults)
+compilers_test("many random faults under the sanitizers" "slow;exhaustive" clang++-22 -O1 faults)
 
 set(name "determinism: the same digests on aarch64, under qemu-user")
 add_test(NAME ${name} COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/aarch64_test.sh $<TARGET_FILE:digests> ${PROJECT_SOURCE_DIR})

@@ -3,8 +3,8 @@
 #
 # With LOCKSTEP_SANITIZERS=1 the build of clang++ -O0, which is the fastest to make, has AddressSanitizer and
 # UndefinedBehaviorSanitizer and also runs the tests of kernel, model, parsers, archives and Lua limits, and random
-# faults on every lock. `faults` runs many more of those in it. `viewer` gives random input to the viewer in a build
-# with the sanitizers at any level, since it would take over an hour at -O0.
+# faults on every lock. `faults` runs many more of those, and `viewer` gives random input to the viewer. These two have
+# the sanitizers at any level, since each would take over an hour at -O0.
 set -eu
 digests=$1 source_folder=$2 compiler=$3 level=$4 what=${5:-catalogue}
 cmake=${LOCKSTEP_CMAKE:-cmake}
@@ -17,7 +17,7 @@ fail() {
 
 command -v "$compiler" >/dev/null || exit 77
 folder=$compiler$level sanitize=OFF
-case ${LOCKSTEP_SANITIZERS:-}:$folder:$what in 1:clang++*-O0:* | 1:*:viewer) folder=$folder-sanitized sanitize=ON ;; esac
+case ${LOCKSTEP_SANITIZERS:-}:$folder:$what in 1:clang++*-O0:* | 1:*:viewer | 1:*:faults) folder=$folder-sanitized sanitize=ON ;; esac
 generator=
 command -v ninja >/dev/null && generator=Ninja
 launcher=
