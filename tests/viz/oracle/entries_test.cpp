@@ -102,7 +102,11 @@ class EntryComparison {
     if (recording_.trace().expires_by_clients(change.key)) return;
     const bool was_down = (*before_)[entry_->server.value].is_down;
     if (!key_changes(false) && !was_down && &change == entry_->changes.data()) {
-      if (change.ends_key() || change.kind == Change::retimed)
+      // A replica keeps an expired key until its master deletes it, so a late renewal brings it back.
+      if (const TrueProcess& node = (*before_)[entry_->server.value];
+          change.kind == Change::retimed && node.role == "replica" && change.left && *change.left < 0ns)
+        expect("expired key before", node.expired.contains(entry_->lock));
+      else if (change.ends_key() || change.kind == Change::retimed)
         expect("key before", record_in(*before_, change.owner, entry_->is_request() ? 1000h : 1ms) != nullptr);
       if (change.kind == Change::created && !run_.has_leader()) expect("no key before", record_in(*before_) == nullptr);
       if (const TrueRecord* const old = record_in(*before_, change.owner);

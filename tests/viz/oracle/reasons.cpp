@@ -92,8 +92,8 @@ class BoxReader {
 
  private:
   static bool has_granted(const TrueProcess& client, ProcessId node) {
-    const auto request = client.attempts.find(node);
-    return request != client.attempts.end() && request->second.reply && request->second.reply->yes();
+    const auto request = client.at_grant.find(node);
+    return request != client.at_grant.end() && request->second.reply && request->second.reply->yes();
   }
   ProcessId id_of(const std::string& name) const {
     for (std::uint32_t id = 1; id < truth_.size(); ++id)

@@ -65,6 +65,8 @@ class Probe final : public Recorder::Watcher {
   void saw(const Fact& fact) override {
     if (fact.kind == FactKind::message_sent || fact.kind == FactKind::message_delivered) remember_message(fact);
     if (fact.resource && fact.process && recording_.trace().role_of(fact.process) != Role::client) remember_data(fact);
+    if (fact.kind == FactKind::granted)
+      exchanged_[fact.process.value].at_grant = exchanged_[fact.process.value].attempts;
     if (fact.kind == FactKind::crashed) last_holds_.erase(fact.process);
     if (fact.kind >= FactKind::granted && fact.kind <= FactKind::released) remember_holds(fact.process);
     // A process is stopped just after that is recorded.
@@ -108,7 +110,7 @@ class Probe final : public Recorder::Watcher {
     for (std::size_t i = 0; i < is_free.size(); ++i) {
       const Message& message = network.messages_[i];
       if (is_free[i] || message.id != fact.message || network.sender(message) != fact.peer) continue;
-      for (auto* const requests : {&client.attempts, &client.renewals})
+      for (auto* const requests : {&client.attempts, &client.renewals, &client.at_grant})
         if (const auto sent = requests->find(fact.peer); sent != requests->end() && sent->second.id == message.id)
           sent->second.reply = sent->second.reply.value_or(message.reply);
     }
@@ -189,7 +191,11 @@ class Probe final : public Recorder::Watcher {
     const Duration now = server.wall_now().since_zero();
     for (const Resource lock : recording_.story.locks) {
       const Record& key = node.data().record(recording_.trace().key_of(lock));
-      if (!key.present() || key.expired(now / 1ms)) continue;
+      if (!key.present()) continue;
+      if (key.expired(now / 1ms)) {
+        out.expired.insert(lock);
+        continue;
+      }
       out.records.push_back({lock, senders_[redis::Data::token_of(key)]});
       if (key.deadline != Record::no_deadline) out.records.back().left = key.deadline * 1ms - now;
     }

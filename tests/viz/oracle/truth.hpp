@@ -54,7 +54,9 @@ struct TrueProcess {
   std::optional<double> election_timer;
   Duration wall_clock{0};
   std::map<ProcessId, TrueRequest> attempts, renewals;  ///< a client's last to each node
-  std::set<std::int64_t> counters;                      ///< the numbers that a node's keys have had
+  std::map<ProcessId, TrueRequest> at_grant;  ///< its attempts when it last acquired: a renewal may be one too
+  std::set<Resource> expired;                 ///< locks whose key has expired, but is still in this node's memory
+  std::set<std::int64_t> counters;            ///< the numbers that a node's keys have had
   TrueWrite last_write;
   std::set<MessageId> messages;  ///< that it has sent, and that are in the network or in a receiver's queue
 };
