@@ -73,24 +73,35 @@ struct FigureReader : Viewer {
     });
   }
 
+  std::size_t crowded = 0;  ///< figures in which only the faults and the violation have their words
+
   std::size_t check_steps() {
     const std::vector<CauseStep>& steps = model().cause().steps;
     const std::span<const Primitive> all = figure().sheet.primitives();
     CHECK_FALSE(steps.empty());
+    const auto says = [this](const Primitive& one, const std::string& words) {
+      return one.kind == Primitive::Shape::text && figure().sheet.words_of(one) == words;
+    };
+    bool is_crowded = false;
     for (std::size_t i = 0; i < steps.size(); ++i) {
-      const auto says = [this](const Primitive& one, const std::string& words) {
-        return one.kind == Primitive::Shape::text && figure().sheet.words_of(one) == words;
-      };
-      const auto number = std::adjacent_find(all.begin(), all.end(), [&](const Primitive& a, const Primitive& b) {
+      auto number = std::adjacent_find(all.begin(), all.end(), [&](const Primitive& a, const Primitive& b) {
         return says(a, std::to_string(i + 1)) && says(b, steps[i].label);
       });
+      const bool is_bare =
+          number == all.end() && steps[i].kind != CauseStep::Kind::fault && steps[i].kind != CauseStep::Kind::violation;
+      if (is_bare)
+        number = std::ranges::find_if(all, [&](const Primitive& one) {
+          return says(one, std::to_string(i + 1)) && is_at_event(steps[i], box_of(one));
+        });
+      is_crowded = is_crowded || is_bare;
       const bool is_drawn = number != all.end();
       CAPTURE(i, steps[i].label, model().editor.is_open);
       CHECK(is_drawn);
       if (!is_drawn) continue;
-      CHECK((is_legible(number[0]) && is_legible(number[1])));
+      CHECK((is_legible(number[0]) && (is_bare || is_legible(number[1]))));
       CHECK(is_at_event(steps[i], box_of(*number)));
     }
+    crowded += is_crowded ? 1 : 0;
     return steps.size();
   }
 };
@@ -108,6 +119,7 @@ void check_generated_figures(std::size_t count) {
     steps += reader.check_steps();
   }
   CHECK(steps > 4 * count);
+  CHECK(reader.crowded <= count / 25);
 }
 
 TEST_CASE("figure: each step of a generated failure is legible at its event") { check_generated_figures(24); }
@@ -125,6 +137,7 @@ TEST_CASE("figure: each step of the catalogue's failures is legible at its event
     if (reader.model().recording->headline) steps += reader.check_steps();
   }
   CHECK(steps > quick::or_full(20U, 600U));
+  CHECK(reader.crowded == 0);
 }
 
 TEST_CASE("figure: a band counts the refused attempts, and opens on a click or zoom") {

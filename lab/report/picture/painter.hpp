@@ -93,6 +93,8 @@ class Painter {
   std::optional<StepMark> mark_of(const CauseStep& step) const;
   float share_on_bars(const Area& box) const;
   bool place_step(StepMark& mark, float wide);
+  /// Whether each step has got room for its words near its event.
+  bool place_step_labels();
   void place_steps();
   void paint_leaders();
   void paint_steps();

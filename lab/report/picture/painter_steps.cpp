@@ -84,6 +84,21 @@ bool Painter::place_step(StepMark& mark, float wide) {
   return mark.box.width() > 0;
 }
 
+bool Painter::place_step_labels() {
+  const float disc = in_.metrics.height(Face::small) * 1.4F;
+  bool all_fit = true;
+  for (StepMark& mark : steps_) {
+    const bool has_words = !mark.words.empty() && place_step(mark, disc + width(Face::small, mark.words) + em(0.7F));
+    if (!has_words) {  // a window too small for the words still has the number
+      mark.words.clear();
+      place_step(mark, disc);
+    }
+    taken_.push_back(mark.box.grown(em(0.08F)));
+    all_fit = all_fit && has_words && std::hypot(mark.number.x - mark.event.x, mark.number.y - mark.event.y) < em(8);
+  }
+  return all_fit;
+}
+
 void Painter::place_steps() {
   for (std::size_t i = 0; i < scene_.lanes.size(); ++i) {
     const Lane& lane = scene_.lanes[i];
@@ -97,16 +112,18 @@ void Painter::place_steps() {
   for (const StepMark& mark : steps_)
     taken_.push_back(
         Area{mark.event.x, mark.event.y, mark.event.x, mark.event.y}.grown(em(mark.has_sign ? 0.5F : 0.1F)));
-  const float disc = in_.metrics.height(Face::small) * 1.4F;
-  for (StepMark& mark : steps_) {
-    // A window too small for the words still has the number.
-    if (!place_step(mark, disc + width(Face::small, mark.words) + em(0.7F))) {
-      mark.words.clear();
-      place_step(mark, disc);
-    }
-    taken_.push_back(mark.box.grown(em(0.08F)));
-    if (mark.step->fact && !mark.words.empty()) labelled_.push_back(*mark.step->fact);
+  const std::vector<StepMark> unplaced = steps_;
+  if (const std::size_t fixed = taken_.size(); !place_step_labels()) {
+    // The list of the steps has their words too, so a crowded figure keeps only those of its faults and its violation.
+    taken_.resize(fixed);
+    steps_ = unplaced;
+    for (StepMark& mark : steps_)
+      if (mark.step->kind != CauseStep::Kind::fault && mark.step->kind != CauseStep::Kind::violation)
+        mark.words.clear();
+    place_step_labels();
   }
+  for (const StepMark& mark : steps_)
+    if (mark.step->fact && !mark.words.empty()) labelled_.push_back(*mark.step->fact);
   std::erase_if(steps_, [](const StepMark& mark) { return mark.box.width() <= 0; });
 }
 
