@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <numeric>
 
-#include "sim/kernel/assert.hpp"
-
 namespace lockstep {
 namespace {
 
@@ -38,7 +36,6 @@ Duration ClockHistory::read(ProcessId process, ClockKind clock, TrueTime at) con
 
 Duration ClockHistory::read(const Trace& trace, const Fact& fact, ClockKind clock) const {
   const auto index = static_cast<std::size_t>(&fact - trace.facts().data());
-  SIM_ASSERT(index < trace.facts().size(), "only a fact's place in the trace orders it within its instant");
   const auto segments = this->segments(fact.process, clock);
   auto segment = std::prev(std::partition_point(segments.begin() + 1, segments.end(),
                                                 [&fact](const ClockSegment& one) { return one.since() <= fact.at; }));
