@@ -14,7 +14,8 @@ is_empty twice
 
 step dpkg-deb --extract package/lockstep_*.deb root
 status 0 dpkg-deb --field package/lockstep_*.deb Depends Recommends
-for needed in libc6 libstdc++6 liblua5.1-0; do says out "$needed"; done
+for needed in libc6 libfmt liblua5.1-0; do says out "$needed"; done
+if readelf -d root/usr/bin/* | grep -E 'libstdc\+\+|R(UN)?PATH'; then fail "a program needs the compiler's own libraries"; fi
 if grep -E -- '-dev|cmake|g\+\+|pkg-config' out; then fail "the main package needs development packages"; fi
 {
   find root/usr/* -maxdepth 0 ! -name bin ! -name lib ! -name share

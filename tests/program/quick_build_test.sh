@@ -6,9 +6,10 @@ mkdir clone
 for part in lockstep CMakeLists.txt CMakePresets.json cmake include sim algorithms lab viz extras cli tests examples scenarios experiments; do
   cp -R "$source_folder/$part" clone/
 done
-# builds ARGUMENT...: runs the clone's script. ./units lists what that compiled last.
+# builds ARGUMENT...: runs the clone's script, which ends with the status $ends_with. ./units lists what that compiled last.
+ends_with=0
 builds() {
-  status 0 clone/lockstep "$@"
+  status "$ends_with" clone/lockstep "$@"
   sed -n 's/.*Building CXX object //p' clone/build/quick/lockstep-build.log | tee -a compiled >units
   : >clone/build/quick/lockstep-build.log
 }
@@ -33,7 +34,12 @@ for command in '' confirm; do
   is_empty units
 done
 builds generate man
+is_empty units
+"$lockstep" generate man | cmp - out
+ends_with=2
+builds confirm no-such-file.json
 says units lockstep_application
+ends_with=0
 grep -v /lockstep.dir/ compiled | sort | uniq -d >twice # main() learns of the further commands
 is_empty twice
 
