@@ -6,6 +6,7 @@ import random
 import time
 
 import pytest
+import redis
 from lockstep_pytest import Failure, NoVerdict
 
 LEASES = [random.Random(seed).randrange(40, 200 * 8 ** (seed % 3))
@@ -108,11 +109,16 @@ def test_lock_that_only_delayed_work_takes(sim):
     assert "the expiry of report (TTL 5 s)" in words(sim.explore("crash", max_runs=20))
 
 
+def wait_for_job(sim, timeout=0):
+    """By default, redis-py gives up on a reply after 5 s."""
+    redis.Redis.from_url(sim.redis_url, socket_timeout=None).blpop("jobs", timeout)
+
+
 @costly
 def test_daemon_that_fails_later_ends_the_look_ahead(sim):
     def worker():
         sim.redis.incr("started")
-        sim.redis.blpop("jobs", 40)
+        wait_for_job(sim, 40)
         raise KeyError("no job")
 
     sim.processes(worker, daemon=True, restart=1)
@@ -168,7 +174,7 @@ def test_expiry_of_the_evidence_is_no_recovery(sim):
         if not sim.redis.exists("done"):
             sim.redis.pipeline().incr("sent").expire("sent", 600).execute()
             sim.redis.set("done", 1)
-        sim.redis.blpop("jobs")
+        wait_for_job(sim)
 
     sim.processes(worker, daemon=True, restart=1)
     sim.at_end(lambda: int(sim.redis.get("sent") or 0) <= 1)
