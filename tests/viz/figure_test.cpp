@@ -4,6 +4,7 @@
 
 #include "lab/report/picture/excerpt.hpp"
 #include "lab/report/picture/run_until.hpp"
+#include "lab/report/picture/still.hpp"
 #include "tests/analysis/faulty_scenarios.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/viz/support.hpp"
@@ -138,6 +139,23 @@ TEST_CASE("figure: each step of the catalogue's failures is legible at its event
   }
   CHECK(steps > quick::or_full(20U, 600U));
   CHECK(reader.crowded == 0);
+}
+
+TEST_CASE("figure: a crowded one that has no list of steps keeps their words") {
+  const RecordingPtr run = picture::record(
+      read_scenario_file(LOCKSTEP_SOURCE_DIR "/scenarios/6-redlock/redlock-pause-after-check.json").scenario.value());
+  Cause cause;
+  for (int i = 0; i < 16; ++i) {
+    cause.steps.push_back(run->cause.steps.front());
+    cause.steps.back().label = fmt::format("label {}.", i);
+  }
+  REQUIRE(cause.steps.front().kind != CauseStep::Kind::fault);
+  const auto labels_in = [&](picture::Occasion occasion) {
+    const std::string svg = picture::still_svg(*run, {.occasion = occasion, .cause = &cause});
+    return std::ranges::count_if(cause.steps, [&](const CauseStep& step) { return svg.contains(step.label); });
+  };
+  CHECK(labels_in(picture::Occasion::page) == 0);
+  CHECK(labels_in(picture::Occasion::bare) == 16);
 }
 
 TEST_CASE("figure: a band counts the refused attempts, and opens on a click or zoom") {

@@ -113,8 +113,8 @@ void Painter::place_steps() {
     taken_.push_back(
         Area{mark.event.x, mark.event.y, mark.event.x, mark.event.y}.grown(em(mark.has_sign ? 0.5F : 0.1F)));
   const std::vector<StepMark> unplaced = steps_;
-  if (const std::size_t fixed = taken_.size(); !place_step_labels()) {
-    // The list of the steps has their words too, so a crowded figure keeps only those of its faults and its violation.
+  if (const std::size_t fixed = taken_.size(); !place_step_labels() && in_.steps_are_listed) {
+    // A crowded figure keeps only the words of its faults and its violation.
     taken_.resize(fixed);
     steps_ = unplaced;
     for (StepMark& mark : steps_)

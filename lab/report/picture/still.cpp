@@ -134,7 +134,8 @@ class StillPainter {
                         .messages = options_.messages,
                         .every_message = options_.axis != nullptr,
                         .cause = options_.cause,
-                        .can_scroll = false};
+                        .can_scroll = false,
+                        .steps_are_listed = options_.occasion != Occasion::bare};
     input.view = options_.view;
     if (options_.axis == nullptr) input.view.fit_all(excerpt_.axis);
     const Layout layout = lay_out(input);

@@ -51,6 +51,7 @@ struct TimelineInput {
   bool every_message = true;  ///< that fits and is in no band; false: without `details`, only those that matter
   const Cause* cause = nullptr;  ///< to number in place of the recording's own
   bool can_scroll = true;  ///< otherwise all lanes are in view, however flat that makes them
+  bool steps_are_listed = true;  ///< beside the picture, so that a crowded one can do without their words
 
   /// None from afar, where callouts tell the faults and their consequence.
   std::span<const CauseStep> steps() const;
