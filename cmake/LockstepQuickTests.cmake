@@ -1,5 +1,5 @@
 # The target quick-tests, which ./lockstep test builds: `all` without the programs that only long tests need.
-set(only_for_long_tests digests known-answers lockstep-bench lockstep-viz-bench redis-differential)
+set(only_for_long_tests digests known-answers lockstep-bench lockstep-viz-bench random-faults redis-differential)
 
 function(lockstep_add_to_quick_tests folder)
   get_directory_property(targets DIRECTORY ${folder} BUILDSYSTEM_TARGETS)

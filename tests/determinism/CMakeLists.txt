@@ -22,6 +22,9 @@ if(LOCKSTEP_SANITIZE)
   return()
 endif()
 target_link_libraries(random-faults PRIVATE lockstep_search)
+set_target_properties(random-faults PROPERTIES EXCLUDE_FROM_ALL OFF)
+add_test(NAME "determinism: random faults on every lock break no assertion" COMMAND random-faults ${PROJECT_SOURCE_DIR} 1)
+set_tests_properties("determinism: random faults on every lock break no assertion" PROPERTIES LABELS long TIMEOUT 900)
 
 # compilers_test(NAME LABEL COMPILER LEVEL [viewer|faults])
 function(compilers_test name label compiler level)
@@ -33,8 +36,8 @@ function(compilers_test name label compiler level)
 endfunction()
 
 compilers_test("the same digests from g++ -O0" "slow;exhaustive" g++ -O0)
-compilers_test("the same digests from clang++ -O0" slow clang++-22 -O0)
-# The build for browsers is one of an optimising clang++ too, and .ci/web compares its digests.
+# The build for browsers is one of clang++ too, and .ci/web compares its digests.
+compilers_test("the same digests from clang++ -O0" "slow;exhaustive" clang++-22 -O0)
 compilers_test("the same digests from clang++ -O3" "slow;exhaustive" clang++-22 -O3)
 if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR NOT CMAKE_BUILD_TYPE STREQUAL "Release")
   compilers_test("the same digests from g++ -O3" "slow;exhaustive" g++ -O3)

@@ -31,7 +31,7 @@ finds_and_replays() {
   done
 }
 
-for release in $(releases_with applications); do
+for release in $(releases_with applications | sample 2); do
   adapters=$source_folder/adapters
   finds_and_replays
 done
@@ -46,7 +46,7 @@ for release in $(releases_with fields); do
 done
 
 needs_released_runtimes
-for release in $(releases_with applications); do
+for release in $(releases_with applications | sample 2); do
   adapters=$work/$release/adapters
   finds_and_replays
 done

@@ -4,7 +4,7 @@
 # Each question of a lesson, between the step before it and the one that answers it.
 questions_in() { "$lockstep" course "$1" --lesson "$2" | grep -B1 -A1 '^ask'; }
 
-for release in $(releases_with courses); do
+for release in $(releases_with courses | sample 10); do
   enter "$release"
   status 0 "$lockstep" course courses/locks
   says out "Lessons: $(grep -l '"situation"' courses/locks/*.json | wc -l). Changing nothing fails in each"

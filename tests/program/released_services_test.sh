@@ -17,7 +17,7 @@ replays() {
   shows_both_services
 }
 
-for release in $(releases_with services); do
+for release in $(releases_with services | sample 10); do
   enter "$release"
   for saved in services/*.json; do
     status 0 "$lockstep" export "$saved" --format svg

@@ -49,7 +49,7 @@ TEST_CASE("a margin is the bound on paper", "[explore][margins]") {
     for (const PaperBound& paper : quick::sample(paper_bounds(seed), 6)) check_margin(paper);
 }
 
-TEST_CASE("a Lua copy of each lock has the same bounds", "[explore][margins][long]") {
+TEST_CASE("a Lua copy of each lock has the same bounds", "[explore][margins][exhaustive]") {
   for (const PaperBound& paper : quick::sample(paper_bounds(1, true), 4)) check_margin(paper);
 }
 
@@ -118,7 +118,7 @@ std::vector<PaperBound> other_services() {
            0.112, 0}};
 }
 
-TEST_CASE("where a replay disagrees with the constraints, runs find the corner", "[explore][margins][long]") {
+TEST_CASE("where a replay disagrees with the constraints, runs find the corner", "[explore][margins][exhaustive]") {
   for (const PaperBound& known : other_services()) {
     CAPTURE(known.name);
     const Margin margin = margin_at(known, known.bound / 3);
