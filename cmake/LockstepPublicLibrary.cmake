@@ -25,7 +25,7 @@ endforeach()
 
 # A static library does not contain those that it links, so they are exported too, as lockstep::internal_NAME.
 set(public_libraries lockstep_lockstep lockstep_cli)
-set(libraries)
+get_property(libraries GLOBAL PROPERTY lockstep_source_libraries)  # they are linked under their packages' names
 while(public_libraries)
   list(POP_FRONT public_libraries library)
   if(library IN_LIST libraries OR NOT TARGET ${library})

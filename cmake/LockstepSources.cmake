@@ -20,8 +20,8 @@ function(lockstep_source_library name alias headers)
   add_library(${alias} ALIAS lockstep_${name})
   target_include_directories(lockstep_${name} SYSTEM PUBLIC $<BUILD_INTERFACE:${headers}>)
   target_compile_options(lockstep_${name} PRIVATE -w -O2 -ffp-contract=off)
-  set_target_properties(lockstep_${name} PROPERTIES UNITY_BUILD OFF CXX_STANDARD 17)
-  lockstep_publish(${name})
+  set_target_properties(lockstep_${name} PROPERTIES UNITY_BUILD OFF CXX_STANDARD 17 EXPORT_NAME internal_${name})
+  set_property(GLOBAL APPEND PROPERTY lockstep_source_libraries lockstep_${name})
 endfunction()
 
 # Leaves the copy's date alone if its content is the same.
