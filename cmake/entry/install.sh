@@ -1,7 +1,7 @@
 # Part of ./lockstep: finds the tools and libraries, and installs those that are missing.
 # shellcheck shell=sh disable=SC2154,SC2034 # the parts of ./lockstep share their variables
 
-packages='ninja-build libboost-graph-dev nlohmann-json3-dev libcli11-dev libfmt-dev libcsv-dev pkg-config liblua5.1-0-dev zlib1g-dev libzip-dev'
+packages='ninja-build binutils libboost-graph-dev nlohmann-json3-dev libcli11-dev libfmt-dev libcsv-dev pkg-config liblua5.1-0-dev zlib1g-dev libzip-dev'
 viewer_packages='libimgui-dev libstb-dev libhpdf-dev libglfw3-dev libgl-dev libgl1-mesa-dri fonts-inter fonts-jetbrains-mono fonts-dejavu-core'
 test_packages='libegl-dev xvfb xdotool x11-xkb-utils x11-utils openbox'
 windows_packages='g++-mingw-w64-x86-64-posix libz-mingw-w64-dev librsvg2-bin icoutils dpkg-dev bzip2 xz-utils'
