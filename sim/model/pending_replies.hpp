@@ -27,19 +27,19 @@ class PendingReplies : public Waiter {
   void await_suspend(std::coroutine_handle<> caller);
 
  protected:
-  PendingReplies(ClientProcess& client, Strand& strand, const NodeId* nodes, std::size_t count, Reply* replies,
+  PendingReplies(ClientProcess& client, Strand& strand, std::span<const NodeId> nodes, Reply* replies,
                  const Request& request, Duration timeout, std::size_t enough, std::size_t too_many)
       : Waiter(strand, &PendingReplies::give_up),
         client_(&client),
-        nodes_(nodes),
+        nodes_(nodes.data()),
         replies_(replies),
-        count_(static_cast<std::uint32_t>(count)),
+        count_(static_cast<std::uint32_t>(nodes.size())),
         enough_(static_cast<std::uint32_t>(enough)),
         too_many_(static_cast<std::uint32_t>(too_many)),
-        pending_(~std::uint32_t{0} >> (32 - count)),
+        pending_(~std::uint32_t{0} >> (32 - nodes.size())),
         timeout_(timeout),
         request_(&request) {
-    SIM_ASSERT(count >= 1 && count <= nodes_max, "a client asks between 1 and 32 nodes at once");
+    SIM_ASSERT(!nodes.empty() && nodes.size() <= nodes_max, "a client asks between 1 and 32 nodes at once");
   }
   std::size_t count() const { return count_; }
 
@@ -81,7 +81,7 @@ class PendingReplies : public Waiter {
 class [[nodiscard]] Ask : public PendingReplies {
  public:
   Ask(ClientProcess& client, Strand& strand, NodeId node, const Request& request, Duration timeout)
-      : PendingReplies(client, strand, &node_, 1, reply_, request, timeout, 1, 1), node_(node) {}
+      : PendingReplies(client, strand, {&node_, 1}, reply_, request, timeout, 1, 1), node_(node) {}
   ~Ask() {}
   Reply await_resume() const noexcept { return *reply_; }
 
@@ -97,7 +97,7 @@ class [[nodiscard]] AskAll : public PendingReplies {
  public:
   AskAll(ClientProcess& client, Strand& strand, const std::vector<NodeId>& nodes, const Request& request,
          Duration timeout, std::size_t enough, std::size_t too_many)
-      : PendingReplies(client, strand, nodes.data(), nodes.size(), replies_, request, timeout, enough, too_many) {}
+      : PendingReplies(client, strand, nodes, replies_, request, timeout, enough, too_many) {}
   ~AskAll() {}
   /// The replies in the order of the nodes.
   std::span<const Reply> await_resume() const noexcept { return {replies_, count()}; }
