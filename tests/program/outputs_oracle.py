@@ -19,7 +19,7 @@ SCENARIO = """{"duration": "20s", "algorithm": {"lua": "my.lua", "ttl": "1s"}, "
  "expect": {"sometimes": ["two_holders"]}}"""
 SWEEP = "sweep mine.json --runs 2 --jobs 1"
 EXPLORE = "explore saved.json --max-faults 0 --timing fixed --jobs 1"
-EXPLAIN = "explain saved.json --timing fixed --budget 50ms"
+EXPLAIN = "explain saved.json --timing fixed"
 CHOOSE = "choose system.json"
 GRADE = "grade overrun homework"
 

@@ -32,7 +32,7 @@ for lua in ../locks/x.lua linked.lua "$home/locks/x.lua"; do
   status 0 "$lockstep" sweep "$home/sent/s.json" --runs 2 --out elsewhere/sweep.html --journal sweep.jsonl
   status 0 "$lockstep" shrink sent/s.json --faults-only --out elsewhere/small.json --json
   cp out elsewhere/shrink.txt
-  status 0 "$lockstep" explain sent/s.json --timing fixed --budget 200ms --save elsewhere/explained
+  status 0 "$lockstep" explain sent/s.json --timing fixed --save elsewhere/explained
   status 1 "$lockstep" explore sent/s.json --max-faults 0 --timing fixed --out elsewhere/found --journal search.json
   lacks 'PRIVATE|2\.0731|2073\.1' elsewhere
   lacks 4711 elsewhere sweep.jsonl search.json
