@@ -1,4 +1,6 @@
 // A client's steps and its lock's script, with the lines at which it is.
+#include <fmt/format.h>
+
 #include "viz/schedule/schedule_parts.hpp"
 #include "viz/shell/controls.hpp"
 

@@ -1,4 +1,6 @@
 // The stage while stepping by hand: each message in flight is a label to click.
+#include <fmt/format.h>
+
 #include <cmath>
 
 #include "lab/report/stage/stage.hpp"

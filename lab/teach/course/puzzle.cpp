@@ -4,6 +4,7 @@
 
 #include <filesystem>
 
+#include "lab/report/stage/moment.hpp"
 #include "lab/report/table.hpp"
 #include "lab/scenario/format/reader.hpp"
 #include "lab/scenario/link/untrusted.hpp"
