@@ -45,10 +45,12 @@ struct Finding {
   /// Then `failure` is its damage, if `is_violation`.
   std::optional<analysis::Breach> breach{};
   bool is_named_after_breach = false;  ///< although it has damage, if that gives no name of its own
-  bool is_worst = true;                ///< of the failures in its run
+  bool is_worst = true;                ///< of the failures in its run, as far as is known
 
   /// Of a finished finding: what a run without each fault leaves of `failure.mechanism`.
   std::optional<Mechanism> tested_mechanism{};
+  /// Only of a finding that was worded when it was found, and so can be reported without another run.
+  std::optional<Expectations> expectations_as_found{};
 
   Mechanism mechanism() const { return tested_mechanism.value_or(failure.mechanism); }
   bool is_shared() const { return blame >= Blame::shared; }

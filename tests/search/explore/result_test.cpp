@@ -2,6 +2,7 @@
 #include "lab/search/explore/result.hpp"
 
 #include <catch2/catch_test_macros.hpp>
+#include <catch2/generators/catch_generators.hpp>
 
 #include "lab/scenario/run_stop.hpp"
 #include "lab/search/explore/report.hpp"
@@ -93,6 +94,40 @@ TEST_CASE("an overdue search keeps a counterexample as it was found, and says so
   const Finding& kept = overdue.findings.front();
   CHECK(kept.scenario.faults != reduced.findings.front().scenario.faults);
   CHECK(reproduce(kept, kept.scenario, options).has_value());
+}
+
+TEST_CASE("an overdue search reports the findings of long runs without repeating them", "[explore]") {
+  const std::string lock = GENERATE("set-token", "set-blind-del");
+  const Scenario scenario =
+      read_scenario_text(R"({"duration": "200s", "algorithm": {"name": ")" + lock + R"(", "ttl": "1s"},
+      "populations": {"w": {"count": 5, "lock": "job", "think": "50ms", "hold": "5ms"}},
+      "faults": [{"when": {"client": "w-1", "acquired": "job"}, "pause": "w-1", "for": "2s"}]})",
+                         "long.json", "")
+          .scenario.value();
+  Options options = with_menu("crash");
+  options.timing = fixed_timing;
+  options.should_stop = [] { return true; };
+  options.finishes = false;
+  Result result = search(scenario, options);
+  REQUIRE(result.violations() > 0);
+  options.is_overdue = [] { return true; };
+  std::uint64_t looks = 0;  // a run that goes on looks every few thousand events
+  {
+    const RunStop counter([&looks] {
+      ++looks;
+      return false;
+    });
+    finish(result, scenario, options);
+  }
+  CHECK(looks == 0);
+  CHECK(result.warnings.back().starts_with("the time ran out"));
+  for (const Finding& found : result.findings) {
+    const Run again = run(found.scenario);
+    CHECK(found.scenario.is_counterexample);
+    CHECK(found.scenario.expect.sometimes == listed_checks(violated_checks(again)));
+    if (found.is_violation) CHECK(found.failure.cause == with_cause(again, found.failure).cause);
+    if (found.breach) CHECK_FALSE(found.breach->events.empty());
+  }
 }
 
 TEST_CASE("a search says that its budget ended it, also if only random schedules were left", "[explore]") {
