@@ -75,13 +75,13 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
     chosen = std::find_if(failures.begin(), failures.end(), [&](const Failure& one) {
       return name_of(with_tested_cause(scenario, done, one).mechanism) == arguments.check;
     });
+  const std::string broken = failures.empty() ? summarise_with_cause(scenario, done).broken : "";
   long_run.reset();
   int status = expectation_failed;
   if (chosen != failures.end())
     status = work({scenario, *source, done, *chosen, program_name() + " run " + input, arguments.json, arguments.out,
                    analysis::checks_named(arguments.check)});
-  else if (const std::string broken = failures.empty() ? summarise_with_cause(scenario, done).broken : "";
-           !broken.empty() && on_breach && arguments.check.empty())
+  else if (!broken.empty() && on_breach && arguments.check.empty())
     status = on_breach({scenario, *source, done, {}, program_name() + " run " + input, arguments.json, arguments.out});
   else if (!broken.empty())
     console.err << fmt::format("{}\nNothing to {} beyond that: this run has no violation.\n",

@@ -265,6 +265,20 @@ TEST_CASE("shrink and explain select a failure, and tell no failure from bad inp
   }
 }
 
+TEST_CASE("Ctrl-C ends the longer run that shrink makes to judge a scenario without a violation") {
+  std::ostringstream out;
+  const Console console{.out = out, .err = out};
+  const CommandContext context{
+      .console = console, .program_folder = "", .commands = all_commands(), .is_interrupted = [] { return true; }};
+  const std::vector<std::string> short_run = {"shrink", "etcd-calm", "--with", "/duration=1s"};
+  CHECK(run_command_line(short_run, context) == 1);
+  std::vector<std::string> blocked = short_run;
+  blocked.insert(blocked.end(), {"--with", R"(/faults=[{"every": "5ms", "restart": "etcd"}])", "--with",
+                                 R"(/populations={"w": {"interarrival": "100ms", "lock": "j", "hold": "5s"}})",
+                                 "--with", "/expect={}"});
+  CHECK(run_command_line(blocked, context) == 130);
+}
+
 TEST_CASE("a store that rejects every write is no remedy for a write after the release") {
   const Explanation explanation = explained(two_writers(R"({"duration": "10s", "clients": null, "populations": {"w": {
     "count": 2, "does": [{"acquire": "l"}, {"read": "d"}, {"release": "l"}, {"work": "500ms"}, {"write": "d"}]}}})",
