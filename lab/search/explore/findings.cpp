@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "algorithms/command/child/lock_command.hpp"
+#include "algorithms/user/user_locks.hpp"
 #include "lab/analysis/contract/excuse.hpp"
 #include "lab/analysis/metrics.hpp"
 #include "lab/analysis/number_bounds.hpp"
