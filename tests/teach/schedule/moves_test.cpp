@@ -1,6 +1,8 @@
 // Generated moves on the catalogue and the puzzles, against the simulator's memory and a run of the saved file.
 #include "lab/teach/schedule/moves.hpp"
 
+#include <fmt/format.h>
+
 #include <boost/algorithm/string/replace.hpp>
 #include <catch2/catch_test_macros.hpp>
 
